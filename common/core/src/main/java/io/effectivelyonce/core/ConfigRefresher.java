@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the configuration again after a server has refused credentials or a certificate. Connect resolves config
+ * Reads the configuration again after a server has rejected credentials or a certificate. Connect resolves config
  * providers each time, so a replaced password or certificate takes effect without a restart.
  */
 public final class ConfigRefresher {
@@ -17,7 +17,7 @@ public final class ConfigRefresher {
     private boolean readable = true;
 
     /**
-     * This method must be called when a server has refused credentials or a certificate. This method is thread-safe.
+     * This method must be called when a server has rejected credentials or a certificate. This method is thread-safe.
      */
     public void refused() {
         everRefused = true;
@@ -25,7 +25,7 @@ public final class ConfigRefresher {
     }
 
     /**
-     * Runs the refresh, which reads the configuration and puts it to use, if a server has refused something since the
+     * Runs the refresh, which reads the configuration and puts it to use, if a server has rejected something since the
      * last call. Only the task thread may call this method, because no other thread may request the configuration from
      * Connect.
      */
@@ -52,7 +52,7 @@ public final class ConfigRefresher {
 
     /**
      * Returns a check for the attempt that begins now. After the attempt has failed, the check says whether the server
-     * has refused credentials that were read at the task's start. That must not fail the task, because the secret may
+     * has rejected credentials that were read at the task's start. That must not fail the task, because the secret may
      * have been rotated before its first use. This method is thread-safe.
      */
     public BooleanSupplier staleCredentialsCheck() {

@@ -9,7 +9,7 @@ public final class MessageParts {
     /** A sink names this page when it stops because of reused offsets. No other failure of a task may name it. */
     public static final String REUSED_OFFSETS = "docs/runbook/another-cluster.md";
 
-    /** A sink names this section when it stops because two of its topics have the same ids. */
+    /** A sink names this section when it stops because two of its topics have the same IDs. */
     public static final String COLLIDING_TOPICS = "docs/runbook/topics-and-indices.md#topics-that-collide";
 
     /** Advice to take a snapshot of a copied table names this section, because other ways can republish an outbox. */
@@ -28,7 +28,7 @@ public final class MessageParts {
     /** The class name of the transform's exception for an invalid outbox row ends with this text. */
     public static final String INVALID_ROW = ".InvalidRowException";
 
-    /** In the reason for a rejection, this text stands before the event's id or before {@link #WITHOUT_ID}. */
+    /** In the reason for a rejection, this text stands before the event's ID or before {@link #WITHOUT_ID}. */
     public static final String EVENT = "event ";
 
     /** Only the dead letters of earlier releases have this text. */

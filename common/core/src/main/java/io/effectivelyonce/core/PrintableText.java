@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Keeps an id, a key or a name from beginning a new line of a log, and from controlling a terminal. */
+/** Keeps an ID, a key or a name from beginning a new line of a log, and from controlling a terminal. */
 public final class PrintableText {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 

@@ -35,7 +35,7 @@ public final class RedactedException extends Exception {
     }
 
     /**
-     * Returns the error with which a task stops at an unexpected exception. The copy is suppressed and not the cause,
+     * Returns the error with which a task fails at an unexpected exception. The copy is suppressed and not the cause,
      * because operators and the CLI read the last cause in a task's status as the reason.
      */
     public static ConnectException taskFailure(String message, Throwable original) {

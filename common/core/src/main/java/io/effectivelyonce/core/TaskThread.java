@@ -17,7 +17,7 @@ import org.slf4j.MDC;
 public final class TaskThread {
     private static final Logger LOG = LoggerFactory.getLogger(TaskThread.class);
 
-    /** The work of the thread. The work throws a {@link ConnectException} to stop the task with that message. */
+    /** The work of the thread. The work throws a {@link ConnectException} to fail the task with that message. */
     public interface Work {
         void run() throws InterruptedException;
     }
@@ -30,7 +30,7 @@ public final class TaskThread {
     }
 
     /**
-     * Makes daemon threads with the caller's log context, for pools and for work whose failure doesn't stop the task.
+     * Makes daemon threads with the caller's log context, for pools and for work whose failure doesn't fail the task.
      */
     public static ThreadFactory factory(String name) {
         Optional<Map<String, String>> logContext = Optional.ofNullable(MDC.getCopyOfContextMap());

@@ -19,7 +19,7 @@ public final class AwsJdbcWrapper {
     private static final String PLUGINS = "wrapperPlugins";
 
     /**
-     * Only these login plugins are used. Other plugins may move a session to another server, where it would lack its
+     * Only these authentication plugins are used. Other plugins may move a session to another server, where it would lack its
      * settings and locks.
      */
     private static final Set<String> LOGINS = Set.of("iam", "awsSecretsManager", "federatedAuth", "okta");
@@ -42,7 +42,7 @@ public final class AwsJdbcWrapper {
         return isNamedBy(url) ? "jdbc:" + url.substring(PREFIX.length()) : url;
     }
 
-    /** Returns a copy of the properties that enables only the wrapper's login plugins. */
+    /** Returns a copy of the properties that enables only the wrapper's authentication plugins. */
     static Properties withLoginsOnly(Properties properties) {
         Properties all = new Properties();
         all.putAll(properties);

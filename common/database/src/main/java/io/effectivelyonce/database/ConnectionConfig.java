@@ -14,7 +14,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param driver further properties for the driver
  * @param applicationName the name that the server shows for the session
  * @param timeoutSeconds replaces the driver's timeouts
- * @param severalStatements whether one message may have several statements, which MySQL refuses by default
+ * @param severalStatements whether one message may have several statements, which MySQL rejects by default
  * @param readsOnly whether the session only reads, so that a replica can serve it
  */
 public record ConnectionConfig(

@@ -11,7 +11,7 @@ import java.util.Set;
 /** The operations that differ between PostgreSQL and MySQL. The JDBC URL selects the implementation. */
 public interface Database {
     /**
-     * Returns the database that a URL names. An unsupported URL, which validation refuses, gets the first
+     * Returns the database that a URL names. An unsupported URL, which validation rejects, gets the first
      * implementation, so that the other options can still be parsed.
      */
     static Database of(String url) {
@@ -33,7 +33,7 @@ public interface Database {
     Map<String, String> propertiesIn(String url);
 
     /**
-     * Returns the reason why a driver property is refused, or empty if it is accepted.
+     * Returns the reason why a driver property is rejected, or empty if it is accepted.
      *
      * @param all the names of all driver properties, from the URL and from the connector's options
      */
@@ -100,12 +100,12 @@ public interface Database {
     List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException;
 
     /**
-     * Returns why a crash or a rollback could corrupt the table, as a text that follows the table's name in a message.
+     * Returns why a crash or a rollback could corrupt the table, as a string that follows the table's name in a message.
      */
     Optional<String> durabilityProblem(Connection connection, TableName table) throws SQLException;
 
     /**
-     * Names the triggers or rules that may change written rows, in a text that follows the table's name in a message.
+     * Names the triggers or rules that may change written rows, in a string that follows the table's name in a message.
      */
     Optional<String> triggerProblem(Connection connection, TableName table, List<String> writes) throws SQLException;
 

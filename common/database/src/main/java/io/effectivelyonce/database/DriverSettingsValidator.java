@@ -100,10 +100,10 @@ public final class DriverSettingsValidator {
         if (property.equalsIgnoreCase("user") || property.equalsIgnoreCase("password")) {
             return credentials();
         }
-        String remedy = options.hasDriverOptions()
+        String fix = options.hasDriverOptions()
                 ? "use " + options.driverPrefix() + property
                 : "this connection has no option for that secret, so use a key or a store that needs no password";
-        return options.url() + " contains credentials in " + property + ", which the REST API would show; " + remedy;
+        return options.url() + " contains credentials in " + property + ", which the REST API would show; " + fix;
     }
 
     private String credentials() {

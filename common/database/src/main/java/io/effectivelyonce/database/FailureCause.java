@@ -2,7 +2,7 @@ package io.effectivelyonce.database;
 
 import io.effectivelyonce.database.DatabaseException.Kind;
 
-/** Why a database refused something, independent of its error codes. */
+/** Why a database rejected something, independent of its error codes. */
 public enum FailureCause {
     UNAVAILABLE(Kind.ENVIRONMENT),
     DEADLOCK(Kind.ENVIRONMENT),

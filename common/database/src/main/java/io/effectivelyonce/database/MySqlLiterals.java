@@ -15,7 +15,7 @@ import java.util.HexFormat;
  * character that the modes read differently.
  */
 public final class MySqlLiterals {
-    /** A text's backslashes are replaced by the first of these characters that the text doesn't contain. */
+    /** A string's backslashes are replaced by the first of these characters that the string doesn't contain. */
     private static final String SUBSTITUTES = "~^|`\1\2\3\4\5\6\7\16\17\20\21\22\23\24\25\26\27\30\31";
 
     private MySqlLiterals() {}
@@ -43,7 +43,7 @@ public final class MySqlLiterals {
         return text.append(sql, from, sql.length()).toString();
     }
 
-    /** Returns the SQL literal for null, a text, bytes, a number, a boolean or a date. */
+    /** Returns the SQL literal for null, a string, bytes, a number, a boolean or a date. */
     public static String of(Object value) {
         if (value == null) {
             return "NULL";

@@ -42,11 +42,11 @@ public final class OnDemandConnection implements AutoCloseable {
     }
 
     private ConnectException failed(DatabaseException cause) {
-        String remedy = connection == null
+        String fix = connection == null
                 ? "; check the connector's address, user and password, and that they work from this machine"
                 : "";
         close();
-        return new ConnectException(cause.getMessage() + remedy);
+        return new ConnectException(cause.getMessage() + fix);
     }
 
     @Override

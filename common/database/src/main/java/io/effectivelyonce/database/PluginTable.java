@@ -60,7 +60,7 @@ public abstract class PluginTable {
     protected abstract List<String> definitions();
 
     /**
-     * Returns the reason why the existing main table can't be used, with the remedy. Auxiliary tables may still be
+     * Returns the reason why the existing main table can't be used, with the fix. Auxiliary tables may still be
      * missing.
      */
     protected abstract Optional<String> defect(Connection connection) throws SQLException;
@@ -145,10 +145,10 @@ public abstract class PluginTable {
         String hidden = database.kind() == DatabaseKind.MYSQL
                 ? "; if it does exist, the user can't see it, and needs the grants from the comments in etc/tables/mysql"
                 : "";
-        String remedy = hidden + "; if it was in use, restore it with its rows, and otherwise create it with: "
+        String fix = hidden + "; if it was in use, restore it with its rows, and otherwise create it with: "
                 + creationByHand(connection);
         return Check.first(() -> whyNotCreatable, () -> database.reasonNotCreatable(connection, missing.get()))
-                .map(reason -> kind + " " + missing.get() + " does not exist and " + reason + remedy);
+                .map(reason -> kind + " " + missing.get() + " does not exist and " + reason + fix);
     }
 
     /**
@@ -195,7 +195,7 @@ public abstract class PluginTable {
     protected void complete(Connection connection) throws SQLException {}
 
     /**
-     * Warns if a trigger could change the table's rows. {@link #defect} doesn't refuse all such tables, because a
+     * Warns if a trigger could change the table's rows. {@link #defect} doesn't reject all such tables, because a
      * trigger may be harmless, such as one that sets {@code updated_at}.
      */
     public void warnIfUnreliable(Connection connection) throws SQLException {
@@ -206,7 +206,7 @@ public abstract class PluginTable {
     }
 
     /**
-     * Returns why a table may not keep the rows that these statements write, as a text that follows its name in a
+     * Returns why a table may not keep the rows that these statements write, as a string that follows its name in a
      * message.
      */
     protected Optional<String> unreliability(Connection connection, TableName part, String... writes)
@@ -218,7 +218,7 @@ public abstract class PluginTable {
 
     /**
      * Returns the problem unless the table is partitioned. Existing installations use partitioned tables with triggers,
-     * so those only get a {@linkplain #warnIfUnreliable warning}. {@link #problem} refuses every unlogged table.
+     * so those only get a {@linkplain #warnIfUnreliable warning}. {@link #problem} rejects every unlogged table.
      */
     protected Optional<String> unlessPartitioned(Connection connection, Optional<String> problem) throws SQLException {
         return problem.isEmpty() || database.isPartitioned(connection, name) ? Optional.empty() : problem;

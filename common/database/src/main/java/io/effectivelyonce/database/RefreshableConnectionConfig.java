@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * The connection configuration of a task, whose credentials can change while it runs. The thread that connects reports
- * a refused login. The task thread then reads the configuration again, because only that thread may request it from
+ * a rejected login. The task thread then reads the configuration again, because only that thread may request it from
  * Connect.
  */
 public final class RefreshableConnectionConfig implements ConnectionFactory {
@@ -41,7 +41,7 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
         return refresher.staleCredentialsCheck();
     }
 
-    /** Remembers a refused login, so that the task reads its configuration again. Any thread may call this method. */
+    /** Remembers a rejected login, so that the task reads its configuration again. Any thread may call this method. */
     public void connectionFailed(DatabaseException error) {
         if (error.refusesLogin()) {
             refresher.refused();
@@ -49,7 +49,7 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
     }
 
     /**
-     * Reads the configuration again if a login was refused since the last call. Only the task thread may call this
+     * Reads the configuration again if a login was rejected since the last call. Only the task thread may call this
      * method.
      */
     public void refreshIfRefused(Supplier<ConnectionConfig> configuration) {

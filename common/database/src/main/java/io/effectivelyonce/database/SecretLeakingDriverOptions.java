@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Refuses the driver options that read an environment variable, a system property, a file or a secret of the worker. An
+ * Rejects the driver options that read an environment variable, a system property, a file or a secret of the worker. An
  * error message could repeat the value, so anyone who may validate a connector could read it, whatever the config
  * providers allow.
  */
@@ -50,7 +50,7 @@ public final class SecretLeakingDriverOptions {
     private SecretLeakingDriverOptions() {}
 
     /**
-     * Returns the reason why the option is refused, or empty if it can't disclose anything. The reason never contains
+     * Returns the reason why the option is rejected, or empty if it can't disclose anything. The reason never contains
      * the value.
      */
     public static Optional<String> whyInvalid(String name, String value) {

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import javax.net.ssl.SNIHostName;
 
 /**
- * Works around host names that Java refuses as TLS server names (SNI), such as {@code mysql_db} in Docker Compose.
+ * Works around host names that Java rejects as TLS server names (SNI), such as {@code mysql_db} in Docker Compose.
  * MariaDB's driver can't connect to such a name with TLS.
  */
 final class InvalidSniHostWorkaround {

@@ -30,7 +30,7 @@ public final class MySqlCatalog {
 
     private MySqlCatalog() {}
 
-    /** Returns why the server would refuse every write, if it would. Also warns if commits aren't durable. */
+    /** Returns why the server would reject every write, if it would. Also warns if commits aren't durable. */
     public static Optional<String> serverProblem(Connection connection) throws SQLException {
         if (!isDurable(connection)) {
             LOG.warn("The database may lose committed transactions in a crash."
@@ -53,7 +53,7 @@ public final class MySqlCatalog {
         return MySqlSessions.value(connection, durable).equals("1");
     }
 
-    /** Returns whether the server refuses XA transactions. The test works only outside of a transaction. */
+    /** Returns whether the server rejects XA transactions. The test works only outside of a transaction. */
     public static boolean lacksXa(Connection connection) throws SQLException {
         String name = "'" + UUID.randomUUID() + "'";
         try {
@@ -92,7 +92,7 @@ public final class MySqlCatalog {
     }
 
     /**
-     * Returns the server's binary collation, under which texts that differ in case or in trailing spaces are different.
+     * Returns the server's binary collation, under which strings that differ in case or in trailing spaces are different.
      */
     public static String exactCollation(Connection connection) throws SQLException {
         return MySqlSessions.isMariaDb(connection) ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin";

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides for each option of the MariaDB and MySQL drivers whether it is handed on, ignored or refused. An option that
- * isn't listed here is refused, unless a plugin of the driver, such as a socket factory, may read it. The drivers
+ * Decides for each option of the MariaDB and MySQL drivers whether it is handed on, ignored or rejected. An option that
+ * isn't listed here is rejected, unless a plugin of the driver, such as a socket factory, may read it. The drivers
  * ignore unknown options, so a misspelt TLS option would silently weaken the connection.
  */
 final class MySqlDriverOptions {
@@ -99,7 +99,7 @@ final class MySqlDriverOptions {
     private MySqlDriverOptions() {}
 
     /**
-     * Returns the reason why the option is refused, or empty if it is accepted.
+     * Returns the reason why the option is rejected, or empty if it is accepted.
      *
      * @param forPlugin whether a configured plugin of the driver may read an option that the driver doesn't know
      */

@@ -14,7 +14,7 @@ public final class MySqlSessions {
     /** How long a statement of a new session waits for a lock. */
     public static final Duration LOCK_WAIT = Duration.ofSeconds(10);
 
-    /** The remedy for a procedure that tries to control the session's transaction. */
+    /** The fix for a procedure that tries to control the session's transaction. */
     public static final String PROCEDURE_ADVICE = "remove START TRANSACTION, COMMIT, SET TRANSACTION, SET autocommit"
             + " and DDL from the procedure and from those that it calls. End each handler for SQLEXCEPTION with"
             + " RESIGNAL, and remove the ROLLBACK to which it led. Replace any other ROLLBACK with SIGNAL SQLSTATE"

@@ -116,7 +116,7 @@ public final class MySqlTableDescription {
     }
 
     /**
-     * MariaDB shows a default as SQL, with quotes around a text and with the word NULL. MySQL shows the value itself.
+     * MariaDB shows a default as SQL, with quotes around a string and with the word NULL. MySQL shows the value itself.
      */
     private static Column column(ResultSet row) throws SQLException {
         Optional<String> shown = Optional.ofNullable(row.getString("column_default"));

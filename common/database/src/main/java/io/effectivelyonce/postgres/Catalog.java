@@ -81,17 +81,17 @@ public final class Catalog {
         return Sql.texts(connection, TREE + query, table.sql()).stream().reduce((first, next) -> first + ", " + next);
     }
 
-    /** Converts texts to an SQL array, so that they can be bound as one parameter. */
+    /** Converts strings to an SQL array, so that they can be bound as one parameter. */
     public static Array array(Connection connection, Collection<String> texts) throws SQLException {
         return connection.createArrayOf("text", texts.toArray());
     }
 
-    /** Returns the array of texts in a column of the current row. */
+    /** Returns the array of strings in a column of the current row. */
     public static List<String> texts(ResultSet row, int column) throws SQLException {
         return List.of((String[]) row.getArray(column).getArray());
     }
 
-    /** Returns whether the server is a standby, or refuses writes in the current transaction for another reason. */
+    /** Returns whether the server is a standby, or rejects writes in the current transaction for another reason. */
     public static boolean isReadOnly(Connection connection) throws SQLException {
         return isTrue(connection, "SELECT pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean");
     }

@@ -73,8 +73,8 @@ public final class PoolerDetector {
     }
 
     /**
-     * Compares two process ids. A pooler reports an invented id when the connection is opened, while a query returns
-     * the server's real id.
+     * Compares two process IDs. A pooler reports an invented ID when the connection is opened, while a query returns
+     * the server's real ID.
      */
     public static boolean isPooled(Connection connection) throws SQLException {
         return backendPid(connection) != connection.unwrap(PGConnection.class).getBackendPID();

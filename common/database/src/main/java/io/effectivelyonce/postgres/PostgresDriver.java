@@ -17,13 +17,13 @@ import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
 /**
- * Opens connections with PostgreSQL's driver. It sets the driver's default properties and refuses unsafe ones.
+ * Opens connections with PostgreSQL's driver. It sets the driver's default properties and rejects unsafe ones.
  *
  * <p>A <i>plugin</i> is here code that the user adds to the driver to reach a cloud database or to log in there: a
  * socket factory, an authentication plugin or the AWS JDBC wrapper. It is not a plugin of Connect.
  */
 public final class PostgresDriver {
-    /** A property of the driver that is refused unless it has the {@code only} value. */
+    /** A property of the driver that is rejected unless it has the {@code only} value. */
     private record Rule(PGProperty property, String only, String why) {
         boolean allows(String value) {
             return only.equalsIgnoreCase(value);
@@ -101,12 +101,12 @@ public final class PostgresDriver {
 
     /**
      * Returns the properties that a URL sets, on top of the defaults. The result is null if the URL can't be parsed.
-     * For a URL that names a {@code service}, it has only that property, which is among the refused ones.
+     * For a URL that names a {@code service}, it has only that property, which is among the rejected ones.
      */
     static Properties parse(String url, Properties defaults) {
         if (SERVICE.matcher(url).find()) {
             // The driver's parser would replace the property "service" by the contents of a file. Only the property
-            // itself is returned, so that it gets refused.
+            // itself is returned, so that it gets rejected.
             Properties onlyService = new Properties();
             PGProperty.SERVICE.set(onlyService, "");
             return onlyService;
@@ -115,7 +115,7 @@ public final class PostgresDriver {
     }
 
     /**
-     * Refuses options that would disclose a secret of the worker. They are checked again here, because options that
+     * Rejects options that would disclose a secret of the worker. They are checked again here, because options that
      * come from Debezium or from a config provider have not been validated.
      */
     private static void refuseDisclosure(Properties all) throws SQLException {
@@ -168,7 +168,7 @@ public final class PostgresDriver {
                     : new Driver().connect(config.url(), properties);
         } catch (SQLException e) {
             if (PostgresErrorFields.message(PostgresErrorFields.deepest(e)).isPresent()) {
-                throw e; // the server itself has refused the login
+                throw e; // the server itself has rejected the login
             }
             String state = PostgresErrorFields.of(e).state();
             // For an unexpected error, the driver's own message only asks for a bug report.
@@ -204,7 +204,7 @@ public final class PostgresDriver {
     }
 
     /**
-     * Returns the reason why a driver property is refused, or empty if it is accepted.
+     * Returns the reason why a driver property is rejected, or empty if it is accepted.
      *
      * @param forPlugin whether a configured plugin may read a property that the driver doesn't know
      */

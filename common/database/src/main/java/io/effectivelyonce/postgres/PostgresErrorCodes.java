@@ -28,12 +28,12 @@ public final class PostgresErrorCodes {
         static final Clue ANYTHING = new Clue(failure -> true);
         // no SQLSTATE: the connection broke
         static final Clue NO_STATE = new Clue(failure -> failure.state().length() != 5);
-        // the server has run out of transaction ids
+        // the server has run out of transaction IDs
         static final Clue TRANSACTION_IDS = new Clue(
                 failure -> Set.of("GetNewTransactionId", "GetNewMultiXactId").contains(failure.routine()));
         // the queue of NOTIFY is full
         static final Clue NOTIFY_QUEUE = new Clue(failure -> failure.routine().equals("PreCommit_Notify"));
-        // the driver or a pooler refuses the login
+        // the driver or a pooler rejects the login
         static final Clue LOGIN_REFUSED = new Clue(PostgresErrorFields::loginRefused);
         // with the name of a constraint
         static final Clue CONSTRAINT = new Clue(failure -> failure.constraint().isPresent());
@@ -110,7 +110,7 @@ public final class PostgresErrorCodes {
             row("21000", Clue.ANYTHING, FailureCause.TOO_MANY_ROWS),
             // an error inside the server, an extension or a proxy
             row("XX000", Clue.ANYTHING, FailureCause.UNKNOWN),
-            // a login plugin has failed
+            // an authentication plugin has failed
             row("99999", Clue.OF_THE_DRIVER, FailureCause.UNKNOWN),
             // the data breaks a rule
             row("20 22 23 27 44 54000 54001 P0", Clue.ANYTHING, FailureCause.INVALID_DATA),
@@ -120,7 +120,7 @@ public final class PostgresErrorCodes {
             row("42704", Clue.INSIDE_FUNCTION, FailureCause.RECORD_OR_TABLE),
             // the value isn't valid for its type
             row("42601 42704", Clue.OF_A_VALUE, FailureCause.INVALID_DATA),
-            // a function of your own refuses the data
+            // a function of your own rejects the data
             row("", Clue.USER_DEFINED_CLASS, FailureCause.INVALID_DATA),
             // deadlock
             row("40P01", Clue.ANYTHING, FailureCause.DEADLOCK),
@@ -181,8 +181,8 @@ public final class PostgresErrorCodes {
     }
 
     /**
-     * Returns the cause of a failure to insert a claim. A record supplies only that id, so it is at fault only if the
-     * database's encoding can't store the id (22021, 22P05). Returns empty for any other error, except for a missing
+     * Returns the cause of a failure to insert a claim. A record supplies only that ID, so it is at fault only if the
+     * database's encoding can't store the ID (22021, 22P05). Returns empty for any other error, except for a missing
      * partition.
      */
     static Optional<FailureCause> causeOfClaim(PostgresErrorFields failure) {

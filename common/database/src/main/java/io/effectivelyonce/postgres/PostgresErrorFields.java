@@ -25,7 +25,7 @@ import org.postgresql.util.ServerErrorMessage;
  * @param insidePlPgSql whether the error arose while a PL/pgSQL function ran
  * @param parameter the number of the parameter whose value could not be read
  * @param type the type that the value doesn't fit
- * @param loginRefused whether the driver or a pooler refused the login with a SQLSTATE that usually means a broken
+ * @param loginRefused whether the driver or a pooler rejected the login with a SQLSTATE that usually means a broken
  *     connection
  */
 record PostgresErrorFields(
@@ -70,7 +70,7 @@ record PostgresErrorFields(
     private static final Pattern NUMERIC = Pattern.compile("precision (\\d+), scale (-?\\d+)");
 
     /**
-     * Matches PgBouncer's messages for a refused login, whose SQLSTATE 08P01 it also uses while the server is
+     * Matches PgBouncer's messages for a rejected login, whose SQLSTATE 08P01 it also uses while the server is
      * unreachable.
      */
     private static final Pattern LOGIN = Pattern.compile(
@@ -108,7 +108,7 @@ record PostgresErrorFields(
 
     /**
      * Without a message from the server, SQLSTATE 08004 comes from the driver: the server requires a password that is
-     * missing, or a login method that the driver doesn't support.
+     * missing, or an authentication method that the driver doesn't support.
      */
     private static boolean loginRefused(String state, Optional<ServerErrorMessage> error) {
         return error.map(message -> state.equals("08P01")

@@ -50,7 +50,7 @@ public final class PostgresTableDescription {
      * @param defaultValue the SQL of the column's default or generation expression, or the call of {@code nextval} for
      *     an identity column; empty if there is none
      * @param domainDefault the SQL of the default of the column's domain; empty if there is none
-     * @param deterministic whether the column's collation, if it has one, treats only identical texts as equal
+     * @param deterministic whether the column's collation, if it has one, treats only identical strings as equal
      */
     public record Column(
             String name,

@@ -13,7 +13,7 @@ import org.postgresql.ssl.DefaultJavaSSLFactory;
 final class PostgresTls {
     private static final String CANNOT_CONNECT = "08001";
     private static final String REJECTED = "08004";
-    private static final String REMEDY =
+    private static final String FIX =
             "; a server on another machine needs a certificate for its name that the JVM trusts. Otherwise add to the"
                     + " URL sslrootcert=FILE for a private certificate authority, sslmode=verify-ca&sslrootcert=FILE"
                     + " if the certificate has another name, sslmode=require for TLS without verification, or"
@@ -41,7 +41,7 @@ final class PostgresTls {
     }
 
     /**
-     * Adds the remedy if the server offers no TLS or can't be verified, which only the driver's text shows. Other
+     * Adds the fix if the server offers no TLS or can't be verified, which only the driver's text shows. Other
      * errors mention SSL too, such as a rejection by {@code pg_hba.conf} or a connection lost during the handshake.
      */
     static SQLException explained(SQLException error) {
@@ -52,7 +52,7 @@ final class PostgresTls {
         if (isOfServer || !(offersNoTls || UNVERIFIED.matcher(message).find())) {
             return error;
         }
-        return new SQLException(message.replaceFirst("\\.$", "") + REMEDY, CANNOT_CONNECT);
+        return new SQLException(message.replaceFirst("\\.$", "") + FIX, CANNOT_CONNECT);
     }
 
     private static boolean hasAny(Properties all, PGProperty... properties) {

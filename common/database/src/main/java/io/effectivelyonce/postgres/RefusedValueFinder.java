@@ -26,7 +26,7 @@ final class RefusedValueFinder {
     private RefusedValueFinder() {}
 
     /**
-     * Returns the name of the refused parameter or column. If the error names only a type, all values of that type are
+     * Returns the name of the rejected parameter or column. If the error names only a type, all values of that type are
      * listed.
      */
     static Optional<String> among(List<BoundValue> given, PostgresErrorFields failure) {

@@ -14,12 +14,12 @@ public final class CertificateRejection {
 
     private CertificateRejection() {}
 
-    /** Returns whether a response refuses the client's certificate. It asks for the body only if the status fits. */
+    /** Returns whether a response rejects the client's certificate. It asks for the body only if the status fits. */
     public static boolean matches(int status, Supplier<String> body) {
         return status == 400 && NGINX_PAGE.matcher(body.get()).find();
     }
 
-    /** Returns whether a response refuses the client's certificate. */
+    /** Returns whether a response rejects the client's certificate. */
     public static boolean matches(int status, byte[] body) {
         return matches(status, () -> new String(body, StandardCharsets.UTF_8));
     }

@@ -143,7 +143,7 @@ public final class ConnectionProbe {
             encrypted.setSoTimeout(REJECTION_MILLIS);
             try {
                 if (encrypted.getInputStream().read() < 0) {
-                    throw new EOFException(); // Node.js refuses a client's certificate without an alert
+                    throw new EOFException(); // Node.js rejects a client's certificate without an alert
                 }
             } catch (SocketTimeoutException e) {
                 // The server has not rejected the client's certificate.

@@ -13,7 +13,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Trusts certificate chains that contain a certificate with a known fingerprint. That certificate is then the only
- * authority, and signatures, dates and the host name are checked as usual.
+ * CA, and signatures, dates and the host name are checked as usual.
  */
 final class FingerprintTrustManager extends X509ExtendedTrustManager {
     private final byte[] sha256;

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The settings that all requests of a connector share: TLS, the proxy, and headers with credentials. Files are read
- * again when they change, and the configuration when the server has refused the credentials or the certificate. Any
+ * again when they change, and the configuration when the server has rejected the credentials or the certificate. Any
  * thread may use an instance. It has no {@code toString}, because the settings contain secrets.
  */
 public final class HttpClientConfig {
@@ -35,7 +35,7 @@ public final class HttpClientConfig {
     private volatile TlsContext tls;
     private volatile Map<String, String> headers;
 
-    /** Remembers that something was refused until {@link #refreshIfRefused} reads the configuration again. */
+    /** Remembers that something was rejected until {@link #refreshIfRefused} reads the configuration again. */
     private final ConfigRefresher refresher = new ConfigRefresher();
 
     /**
@@ -133,7 +133,7 @@ public final class HttpClientConfig {
     }
 
     /**
-     * To be called when a connection was closed without a response, which is how some servers refuse a client's
+     * To be called when a connection was closed without a response, which is how some servers reject a client's
      * certificate.
      */
     void connectionCut() {
@@ -153,7 +153,7 @@ public final class HttpClientConfig {
     }
 
     /**
-     * Reads the configuration again if the server or the proxy has refused a certificate, a key or a password since the
+     * Reads the configuration again if the server or the proxy has rejected a certificate, a key or a password since the
      * last call. To be called by the task thread, because only that may request the configuration from Connect.
      */
     public void refreshIfRefused(Supplier<HttpSettings> configuration) {
@@ -199,7 +199,7 @@ public final class HttpClientConfig {
         return Map.copyOf(headers);
     }
 
-    /** The option to check if the server refuses the credentials, or if they lack privileges. */
+    /** The option to check if the server rejects the credentials, or if they lack privileges. */
     public String credentialsOption() {
         if (settings.isSet(HttpSetting.API_KEY)) {
             return settings.option(HttpSetting.API_KEY);
@@ -208,7 +208,7 @@ public final class HttpClientConfig {
                 settings.isSet(HttpSetting.BEARER_TOKEN) ? HttpSetting.BEARER_TOKEN : HttpSetting.USERNAME);
     }
 
-    /** The option to check if the server refuses the client's certificate. */
+    /** The option to check if the server rejects the client's certificate. */
     public String keyOption() {
         return settings.option(
                 settings.isSet(HttpSetting.PRIVATE_KEY) ? HttpSetting.PRIVATE_KEY : HttpSetting.KEY_STORE);

@@ -11,7 +11,7 @@ public enum HttpSetting {
     API_KEY(""),
     BEARER_TOKEN(""),
 
-    /** The SHA-256 fingerprint of the only authority to trust. */
+    /** The SHA-256 fingerprint of the only CA to trust. */
     FINGERPRINT(""),
     /** Trusted certificates in PEM. */
     TRUSTED_CERTIFICATES(""),

@@ -54,11 +54,11 @@ public record TlsContext(SSLContext context, SSLParameters parameters) {
     }
 
     private static InvalidOptionException nothingTrusted(HttpSettings settings) {
-        String remedy = settings.isSet(HttpSetting.TRUST_STORE_PASSWORD)
+        String fix = settings.isSet(HttpSetting.TRUST_STORE_PASSWORD)
                 ? "add one with keytool -importcert"
                 : "set " + settings.option(HttpSetting.TRUST_STORE_PASSWORD)
                         + " if the file has a password, or add a certificate with keytool -importcert";
-        return settings.invalid(HttpSetting.TRUST_STORE, "contains no certificate that can be trusted; " + remedy);
+        return settings.invalid(HttpSetting.TRUST_STORE, "contains no certificate that can be trusted; " + fix);
     }
 
     static X509ExtendedTrustManager trusting(KeyStore store) throws GeneralSecurityException {

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads ahead to the end of a checkpoint before a record that is too new for its offset stops the task. In another
+ * Reads ahead to the end of a checkpoint before a record that is too new for its offset fails the task. In another
  * topic of the same name, the records after a new event are new too. If the last record at or below the checkpoint's
  * offset is old, the topic is the one that the sink has read, and the sink had merely never seen the newer record.
  *

@@ -7,11 +7,11 @@ import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
- * Decides whether an invalid record is rejected or stops the task. It can be rejected only if Connect tolerates errors
+ * Decides whether an invalid record is rejected or fails the task. It can be rejected only if Connect tolerates errors
  * <em>and</em> it can be reported: with {@code errors.tolerance=all} alone, Connect has nowhere to report the record,
  * and the record would be lost.
  *
- * <p>Writers use this class too: the records after a record that stops the task must not be written, or they would
+ * <p>Writers use this class too: the records after a record that fails the task must not be written, or they would
  * overtake that record when the task is restarted.
  */
 public final class ErrorTolerance {
@@ -34,7 +34,7 @@ public final class ErrorTolerance {
     /** The options that a message names if it advises a dead letter queue. */
     public static final String QUEUE_OPTIONS = TOLERANCE + "=all, " + NEW_QUEUE;
 
-    /** This field is null if the task stops at every invalid record. The next field then says why. */
+    /** This field is null if the task fails at every invalid record. The next field then says why. */
     private final ErrantRecordReporter reporter;
 
     private final String whyNot;
@@ -60,7 +60,7 @@ public final class ErrorTolerance {
         return new ErrorTolerance(reporter, "", namesQueue(config), isTrue(config, "errors.log.enable"));
     }
 
-    /** Refuses {@code errors.tolerance=all} unless rejected records go to a queue from which they can be re-driven. */
+    /** Rejects {@code errors.tolerance=all} unless rejected records go to a queue from which they can be redriven. */
     public static void check(Map<String, String> config, OptionRules rules) {
         if (!tolerates(config)) {
             return;
@@ -104,7 +104,7 @@ public final class ErrorTolerance {
         return new ErrorTolerance(null, why, false, false);
     }
 
-    /** Returns whether the task stops at a record with this error. */
+    /** Returns whether the task fails at a record with this error. */
     public boolean stopsAt(RecordException error) {
         return reporter == null || error.reaction() == RecordException.Reaction.FAIL;
     }

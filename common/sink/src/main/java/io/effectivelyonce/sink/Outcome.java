@@ -9,7 +9,7 @@ import java.util.Locale;
 public enum Outcome {
     /** The effect was committed. */
     APPLIED,
-    /** The event was applied before: its id was already claimed, or the target has the same version. */
+    /** The event was applied before: its ID was already claimed, or the target has the same version. */
     DUPLICATE,
     /** The target has a newer version. */
     STALE,

@@ -4,7 +4,7 @@ import io.effectivelyonce.core.PrintableText;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * An error that concerns a single record. The record is rejected to the dead letter queue, or the task stops at it if
+ * An error that concerns a single record. The record is rejected to the dead letter queue, or the task fails at it if
  * the user has chosen that. The message says what was found and what to do, and never contains a value of the record.
  *
  * <p>The exception has no cause, because messages of drivers and servers may quote the row.
@@ -16,7 +16,7 @@ public final class RecordException extends ConnectException {
     public enum Reaction {
         /** Handle the record according to Connect's {@code errors.tolerance} and dead letter queue. */
         REJECT,
-        /** Stop the task at this record, whatever {@code errors.tolerance} says. */
+        /** Fail the task at this record, whatever {@code errors.tolerance} says. */
         FAIL
     }
 
@@ -24,14 +24,14 @@ public final class RecordException extends ConnectException {
     public static final String BEFORE_DETAIL = ". The response: ";
 
     /**
-     * These words in the message of a dead letter mean that the record has probably had its effect, so sending it again
+     * These words in the message of a dead letter mean that the record has probably been applied, so sending it again
      * may repeat the effect.
      */
     public static final String PROBABLY_DELIVERED = "probably delivered: ";
 
     /**
      * These words in the message of a dead letter mean that an attempt ended without a clear response, so the record
-     * may have had its effect.
+     * may have been applied.
      */
     public static final String MAY_BE_PROCESSED = "the receiver may have processed it anyway";
 
@@ -42,7 +42,7 @@ public final class RecordException extends ConnectException {
     public static final String CONFLICT = "it conflicts with a record that was applied: ";
 
     /**
-     * These words in the message of a dead letter mean that the record was never tried, because its key is held. The
+     * These words in the message of a dead letter mean that the record was never tried, because its key is blocked. The
      * coordinates of the key's first held record follow them.
      */
     public static final String FOLLOWS = "it waits behind an earlier dead letter of its key, ";
@@ -55,16 +55,16 @@ public final class RecordException extends ConnectException {
     private final String detail;
 
     /** Creates an error for which the record is rejected if the error handling of Connect allows that. */
-    public RecordException(String problemAndRemedy) {
-        this(Reaction.REJECT, problemAndRemedy);
+    public RecordException(String problemAndFix) {
+        this(Reaction.REJECT, problemAndFix);
     }
 
-    public RecordException(Reaction reaction, String problemAndRemedy) {
-        this(reaction, problemAndRemedy, RECORD, "");
+    public RecordException(Reaction reaction, String problemAndFix) {
+        this(reaction, problemAndFix, RECORD, "");
     }
 
-    private RecordException(Reaction reaction, String problemAndRemedy, String reason, String detail) {
-        super(problemAndRemedy);
+    private RecordException(Reaction reaction, String problemAndFix, String reason, String detail) {
+        super(problemAndFix);
         this.reaction = reaction;
         this.reason = reason;
         this.detail = detail;
@@ -102,7 +102,7 @@ public final class RecordException extends ConnectException {
 
     /**
      * Returns the message for logs, which is also the one in a stack trace. The message itself keeps every character,
-     * because the CLI reads the event id from it in a dead letter.
+     * because the CLI reads the event ID from it in a dead letter.
      */
     @Override
     public String getLocalizedMessage() {
@@ -124,19 +124,19 @@ public final class RecordException extends ConnectException {
     }
 
     /**
-     * Returns whether the message of a dead letter says that its record may have had its effect. A server's response
+     * Returns whether the message of a dead letter says that its record may have been applied. A server's response
      * that is quoted in the message is not searched.
      */
     public static boolean saysProbablyDelivered(String message) {
         return saysKeyIsKnown(message) || withoutDetail(message).contains(MAY_BE_PROCESSED);
     }
 
-    /** Returns whether the message of a dead letter says that the receiver seems to know its idempotency key. */
+    /** Returns whether the message of a dead letter says that the endpoint seems to know its idempotency key. */
     public static boolean saysKeyIsKnown(String message) {
         return withoutDetail(message).contains(PROBABLY_DELIVERED);
     }
 
-    /** Returns whether the message of a dead letter says that another record has its id or its version. */
+    /** Returns whether the message of a dead letter says that another record has its ID or its version. */
     public static boolean saysConflict(String message) {
         return withoutDetail(message).contains(CONFLICT);
     }

@@ -72,7 +72,7 @@ public interface SinkWriter<E> {
     /**
      * This method must be called when assignments have ended. Drops their records that were not sent, and waits up to
      * {@code atMost} for the records that were sent. The results of these assignments are ignored from now on. If the
-     * server itself doesn't refuse late writes, nothing unfinished may be committed after this returns.
+     * server itself doesn't reject late writes, nothing unfinished may be committed after this returns.
      */
     void revoke(Set<PartitionAssignment> ended, Duration atMost);
 

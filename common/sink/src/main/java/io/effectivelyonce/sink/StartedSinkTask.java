@@ -62,7 +62,7 @@ public final class StartedSinkTask<E> {
     /** The first reason to stop, which {@link #put} throws. */
     private Optional<ConnectException> failure = Optional.empty();
 
-    /** The number of pending records that will never get an outcome, because the task stops at them. */
+    /** The number of pending records that will never get an outcome, because the task fails at them. */
     private int recordsThatStopTask;
 
     /** The last result of {@link #preCommit}, which keeps an idle task from logging the same commit again. */
@@ -427,7 +427,7 @@ public final class StartedSinkTask<E> {
         }
     }
 
-    /** A record that stops the task stays pending, so that the task never commits past it. */
+    /** A record that fails the task stays pending, so that the task never commits past it. */
     private void stopAt(ConnectException e) {
         recordsThatStopTask++;
         fail(e);
@@ -447,7 +447,7 @@ public final class StartedSinkTask<E> {
     }
 
     /**
-     * Waits for the records before the record at which the task stops, for at most as long as a stop may take. If they
+     * Waits for the records before the record at which the task fails, for at most as long as a stop may take. If they
      * were dropped, every restart would reach the same record and drop them again.
      */
     private void drainEarlierWork() {

@@ -58,10 +58,10 @@ public final class ForeignOptions {
     }
 
     /**
-     * Adds an option that is refused, unless it is empty or has a value that asks for what this connector always does.
+     * Adds an option that is rejected, unless it is empty or has a value that asks for what this connector always does.
      */
-    public ForeignOptions refused(String key, String remedy, String... accepted) {
-        return checked(key, (name, props) -> whyUnsupported(props.get(name), remedy, accepted));
+    public ForeignOptions refused(String key, String fix, String... accepted) {
+        return checked(key, (name, props) -> whyUnsupported(props.get(name), fix, accepted));
     }
 
     /** Adds an option with a rule that the caller supplies. */
@@ -71,12 +71,12 @@ public final class ForeignOptions {
     }
 
     /** Returns the message for a {@linkplain #refused refused} option, or empty if the value is accepted. */
-    public static Optional<String> whyUnsupported(String value, String remedy, String... accepted) {
+    public static Optional<String> whyUnsupported(String value, String fix, String... accepted) {
         if (value.isBlank() || Stream.of(accepted).anyMatch(value.trim()::equalsIgnoreCase)) {
             return Optional.empty();
         }
         String unless = accepted.length == 0 ? "" : " except with the value " + accepted[0];
-        return Optional.of("not supported here" + unless + "; " + remedy + ". Remove this option");
+        return Optional.of("not supported here" + unless + "; " + fix + ". Remove this option");
     }
 
     /** Returns all keys and patterns that have a rule. */

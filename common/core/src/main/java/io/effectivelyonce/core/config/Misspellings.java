@@ -47,7 +47,7 @@ public final class Misspellings {
 
     /**
      * @param families the first words, up to a dot, that only the plugin uses; an unknown key that starts with such a
-     *     word is refused even if it resembles no known key
+     *     word is rejected even if it resembles no known key
      */
     public Misspellings(Set<String> ours, Predicate<String> othersKey, Set<String> families) {
         this.ours = Set.copyOf(ours);

@@ -49,7 +49,7 @@ public final class OptionGroup {
         return add(key, ConfigDef.Type.PASSWORD, "", null, importance, documentation);
     }
 
-    /** Adds an option for a list of any texts, which is empty by default. */
+    /** Adds an option for a list of any strings, which is empty by default. */
     public OptionGroup list(String key, Importance importance, String documentation) {
         return add(key, ConfigDef.Type.LIST, "", null, importance, documentation);
     }

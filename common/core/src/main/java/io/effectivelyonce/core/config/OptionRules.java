@@ -107,10 +107,10 @@ public final class OptionRules {
             requires(other, "set it, or remove " + key);
         }
 
-        /** Reports the other option if it isn't set, with this remedy. */
-        public void requires(String other, String remedy) {
+        /** Reports the other option if it isn't set, with this fix. */
+        public void requires(String other, String fix) {
             if (holds && !values.isSet(other)) {
-                refuse(other, "is required with " + description + "; " + remedy);
+                refuse(other, "is required with " + description + "; " + fix);
             }
         }
 

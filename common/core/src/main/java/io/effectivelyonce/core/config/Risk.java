@@ -9,7 +9,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * A possibly wrong result that a plugin refuses, unless the user accepts it by name in {@value #OPTION}. A risk is here
+ * A possibly wrong result that a plugin rejects, unless the user accepts it by name in {@value #OPTION}. A risk is here
  * only if no other option can express that choice.
  */
 public enum Risk {
@@ -79,7 +79,7 @@ public enum Risk {
         return RawOptions.list(props, OPTION).contains(word());
     }
 
-    /** Returns the remedy that a refusal offers last, such as "add replaced-nulls to accept.risks". */
+    /** Returns the fix that a rejection offers last, such as "add replaced-nulls to accept.risks". */
     public String howToAccept() {
         return "add " + word() + " to " + OPTION;
     }

@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 
-/** Decodes the text files that users write. It guesses no encoding: a file in another one is refused. */
+/** Decodes the text files that users write. It guesses no encoding: a file in another one is rejected. */
 public final class TextFile {
-    /** Says why a file was refused. It continues a sentence that begins with the name of the file or its option. */
+    /** Says why a file was rejected. It continues a sentence that begins with the name of the file or its option. */
     public static final String NOT_UTF_8 = "is not UTF-8 text; save the file as UTF-8, and not as UTF-16 or ANSI";
 
     private TextFile() {}

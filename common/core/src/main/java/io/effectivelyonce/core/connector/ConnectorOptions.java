@@ -57,7 +57,7 @@ public abstract class ConnectorOptions {
     protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {}
 
     /**
-     * States further rules for a configuration that is refused anyway, so that the user learns of all edits at once.
+     * States further rules for a configuration that is rejected anyway, so that the user learns of all edits at once.
      * Some of the values may be invalid.
      */
     protected void checkIfRefused(OptionValues values, OptionRules rules) {}
@@ -88,7 +88,7 @@ public abstract class ConnectorOptions {
 
     /**
      * Returns the first words, up to a dot, that are reserved for this connector. An unknown key that begins with such
-     * a word is refused; other unknown keys are only logged.
+     * a word is rejected; other unknown keys are only logged.
      */
     protected Set<String> reservedWords() {
         return definitions(Map.of()).names().stream()
@@ -216,7 +216,7 @@ public abstract class ConnectorOptions {
         UnresolvedReferences.in(props, values.definedKeys()::contains).forEach(validated::problemInstead);
         props.keySet().forEach(key -> foreign().problem(key, props).ifPresent(why -> validated.problem(key, why)));
         check(values, new OptionRules(values, validated));
-        // A URL may have been refused for the credentials in it.
+        // A URL may have been rejected for the credentials in it.
         props.keySet().stream()
                 .filter(key -> key.endsWith(".url") && validated.hasProblem(key))
                 .forEach(validated::conceal);

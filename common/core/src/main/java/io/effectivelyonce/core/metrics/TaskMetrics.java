@@ -88,7 +88,7 @@ public final class TaskMetrics implements AutoCloseable {
         export(exporter::addWaiting);
     }
 
-    /** The worker hands each metric on to its reporters, which may throw. A missing metric must not stop the task. */
+    /** The worker hands each metric on to its reporters, which may throw. A missing metric must not fail the task. */
     private void export(Runnable registration) {
         if (closed) {
             return;

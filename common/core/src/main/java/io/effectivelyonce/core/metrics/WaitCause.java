@@ -10,16 +10,16 @@ public enum WaitCause {
     THROTTLED,
     /** The server works, but one record fails or has to wait for another record. */
     RECORD,
-    /** A mail server refuses the sender, or refuses to hand mail on to a recipient. */
+    /** A mail server rejects the sender, or refuses to relay email to a recipient. */
     RELAY,
     /** A table or an index accepts no writes. */
     TARGET,
-    /** The HTTP sink asks the receiver whether it has carried out a request. */
+    /** The HTTP sink asks the endpoint whether it has carried out a request. */
     RECONCILE,
     OTHER;
 
     /**
-     * Returns the cause for the status of an HTTP response. A text that is not a status means that there was no
+     * Returns the cause for the status of an HTTP response. A string that is not a status means that there was no
      * response.
      */
     public static WaitCause ofHttp(String status) {

@@ -16,7 +16,7 @@ public sealed interface OffsetScope {
         private static final ByName SAME = new ByName(Optional::of);
     }
 
-    /** Returns the scope of ids that contain the topic, which only a transform can make the same. */
+    /** Returns the scope of IDs that contain the topic, which only a transform can make the same. */
     static OffsetScope sameName() {
         return ByName.SAME;
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A sink's use of offsets as ids or as versions, which is right only while the offsets of no two topics meet.
+ * A sink's use of offsets as IDs or as versions, which is right only while the offsets of no two topics meet.
  *
  * @param option the option that chooses the offsets
  * @param scope tells which topics have their offsets compared with each other, such as those of one table
@@ -28,7 +28,7 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
     private static final String DROPPED = ", so events of one topic are dropped as duplicates of another's";
 
     /**
-     * Returns the use of offsets by {@code event.id.from}, in a sink that keeps the ids of all topics in one place.
+     * Returns the use of offsets by {@code event.id.from}, in a sink that keeps the IDs of all topics in one place.
      *
      * @param instead what replaces a transform that merges topics; it continues the words "remove the transform"
      */
@@ -37,9 +37,9 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
     }
 
     /**
-     * Returns empty unless the ids consist only of topic, partition and offset.
+     * Returns empty unless the IDs consist only of topic, partition and offset.
      *
-     * @param place tells which topics have their ids in the same place
+     * @param place tells which topics have their IDs in the same place
      * @param instead what replaces a transform that merges topics; it continues the words "remove the transform"
      */
     public static Optional<OffsetUse> asIds(String option, List<String> selectors, OffsetScope place, String instead) {
@@ -63,7 +63,7 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
     }
 
     /**
-     * Refuses a connector that redrives dead letters if its IDs contain the topic's name. Its routers see the name of
+     * Rejects a connector that redrives dead letters if its IDs contain the topic's name. Its routers see the name of
      * the queue, so they can't give a record the name that it had in the first connector.
      */
     public void checkRedrive(Map<String, String> config, OptionRules rules) {
@@ -78,7 +78,7 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
         }
     }
 
-    /** Returns this use with a further sentence in its remedy. */
+    /** Returns this use with a further sentence in its fix. */
     public OffsetUse withAlternative(String sentence) {
         return new OffsetUse(option, scope, harm, remedy + ". " + sentence, validation);
     }

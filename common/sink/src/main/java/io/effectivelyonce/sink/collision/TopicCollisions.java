@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds topics that collide in a sink, because their offsets become the same ids, or versions of the same rows.
+ * Finds topics that collide in a sink, because their offsets become the same IDs, or versions of the same rows.
  * Validation checks the topics that the options name, and the CLI those that Kafka has. No task stops for a finding,
  * because a running connector is correct as long as the keys or offsets of its topics don't meet.
  *
- * <p>A <em>use</em> is an option by which the sink makes ids or versions from offsets. Its <em>scope</em> divides the
+ * <p>A <em>use</em> is an option by which the sink makes IDs or versions from offsets. Its <em>scope</em> divides the
  * topics into groups whose offsets meet, such as the topics of one table. Two topics collide if they are in one group.
  * A scope {@code ByName} groups the topics by the target that their names give after the transforms, and any other
  * scope has a single group.
  */
 public final class TopicCollisions {
-    /** Ends a remedy, because an edit that changes ids can repeat events. */
+    /** Ends a fix, because an edit that changes IDs can repeat events. */
     public static final String IF_WRITTEN =
             ". If the sink has already written, follow " + MessageParts.COLLIDING_TOPICS;
 
@@ -36,20 +36,20 @@ public final class TopicCollisions {
     private final List<OffsetUse> uses;
     private final TransformedTopicNames names;
 
-    /** A connector that re-drives dead letters uses the offsets of the original topics, which no option names. */
+    /** A connector that redrives dead letters uses the offsets of the original topics, which no option names. */
     public TopicCollisions(Map<String, String> config, List<OffsetUse> uses) {
         this.config = config;
         this.uses = RedriveOptions.isEnabled(config) ? List.of() : List.copyOf(uses);
         this.names = new TransformedTopicNames(config);
     }
 
-    /** Returns false if no topics can collide, because the sink makes neither ids nor versions from offsets. */
+    /** Returns false if no topics can collide, because the sink makes neither IDs nor versions from offsets. */
     public boolean arePossible() {
         return !uses.isEmpty();
     }
 
     /**
-     * Refuses topics that the options name and that collide, and a pattern whose topics all get one name. Any other
+     * Rejects topics that the options name and that collide, and a pattern whose topics all get one name. Any other
      * pattern may have a single topic, or topics that stay apart.
      */
     public void refuse(OptionRules rules) {
@@ -75,12 +75,12 @@ public final class TopicCollisions {
                 || byName.target().apply(ANY_TOPIC).isPresent();
     }
 
-    /** Returns a sentence with a remedy for each option by which some of these topics collide. */
+    /** Returns a sentence with a fix for each option by which some of these topics collide. */
     public List<String> among(List<String> topics) {
         return uses.stream().flatMap(use -> collision(use, topics).stream()).toList();
     }
 
-    /** Returns whether these topics collide in a way that validation refuses, as it does for all colliding ids. */
+    /** Returns whether these topics collide in a way that validation rejects, as it does for all colliding IDs. */
     public boolean areRefused(List<String> topics) {
         return uses.stream()
                 .anyMatch(use -> use.validation() == OffsetUse.Validation.REFUSES
@@ -98,7 +98,7 @@ public final class TopicCollisions {
                 : Optional.empty();
     }
 
-    /** Returns a text that is equal for all topics whose offsets meet, or empty if the options don't show that. */
+    /** Returns a string that is equal for all topics whose offsets meet, or empty if the options don't show that. */
     private Optional<String> collisionGroupOf(String topic, OffsetScope scope) {
         return scope instanceof OffsetScope.ByName byName
                 ? names.of(topic).flatMap(byName.target())

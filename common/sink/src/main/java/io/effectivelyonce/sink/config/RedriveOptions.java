@@ -4,7 +4,7 @@ import io.effectivelyonce.core.config.OptionGroup;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** Defines the option that makes a sink re-drive records from a dead letter queue. */
+/** Defines the option that makes a sink redrive records from a dead letter queue. */
 public final class RedriveOptions {
     public static final String REDRIVE = "redrive.dead.letters";
 

@@ -10,7 +10,7 @@ public enum TaskPurpose {
     CONNECTOR,
     /** The CLI writes records that an operator has chosen, which includes requests that were rejected before. */
     REPAIR,
-    /** The CLI writes the records before a skipped one, and must write none that the worker's task would refuse. */
+    /** The CLI writes the records before a skipped one, and must write none that the worker's task would reject. */
     SKIP,
     /** The CLI writes the records of a file. Their offsets are made up, so no stored offset applies to them. */
     TEST;

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds two different events with one id, or two different changes of a key with one version. The target drops the
+ * Finds two different events with one ID, or two different changes of a key with one version. The target drops the
  * second as a duplicate, and its answer doesn't tell the two cases apart. So this class compares hashes of the records
  * that the task has recently read, and asks no server.
  *
@@ -65,17 +65,17 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
                         + " each change; see docs/operating/monitoring.md#conflictingversions");
 
         final String identity;
-        final String remedy;
+        final String fix;
 
-        Kind(String identity, String remedy) {
+        Kind(String identity, String fix) {
             this.identity = identity;
-            this.remedy = remedy;
+            this.fix = fix;
         }
     }
 
     /**
-     * @param identity the hash of the event id, or of the row and the version
-     * @param checkedId the hash of an event id that another check compares, or 0
+     * @param identity the hash of the event ID, or of the row and the version
+     * @param checkedId the hash of an event ID that another check compares, or 0
      * @param written computes the hash of the values that the sink writes
      */
     private record Write(long identity, long checkedId, LongSupplier written) {}
@@ -90,7 +90,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
     private record Contents(long identity, long checkedId, long written, long read, long type) {
         boolean differsFrom(Contents other) {
             if (checkedId != 0 && checkedId == other.checkedId) {
-                return false; // The check of ids decides whether this is a retry.
+                return false; // The check of IDs decides whether this is a retry.
             }
             return (written != other.written && read != other.read)
                     || (type != other.type && type != 0 && other.type != 0);
@@ -144,9 +144,9 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
     }
 
     /**
-     * Returns the check of event ids.
+     * Returns the check of event IDs.
      *
-     * @param id returns the id by which the sink recognises a duplicate of the event, if it has one
+     * @param id returns the ID by which the sink recognises a duplicate of the event, if it has one
      * @param written returns the {@link Fingerprint} of the values that the sink writes
      */
     public static <E> OutcomeCheck<E> ofIds(
@@ -164,7 +164,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
      * Returns the check of versions, and registers its metric. Types don't count, because the row is the same.
      *
      * @param writes returns the write of a record, if the target would drop it for an equal version
-     * @param checkedId returns the event's id if the sink has the check {@link #ofIds} too
+     * @param checkedId returns the event's ID if the sink has the check {@link #ofIds} too
      */
     public static <E> OutcomeCheck<E> ofVersions(
             BiFunction<SinkRecord, E, Optional<VersionedWrite>> writes,
@@ -270,13 +270,13 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
                     "{}: {}, so probably only one of them is applied, unless this one repairs a rejected record. {}.",
                     position,
                     finding,
-                    kind.remedy);
+                    kind.fix);
         }
         return Optional.empty();
     }
 
     private Optional<RecordException> conflict(String finding) {
-        return Optional.of(new RecordException(RecordException.CONFLICT + finding + ". " + kind.remedy
+        return Optional.of(new RecordException(RecordException.CONFLICT + finding + ". " + kind.fix
                 + ". If it is a retry, list the fields in which it differs in " + RetryFields.OPTION));
     }
 }

@@ -15,37 +15,37 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Refuses ids that consist of a record's coordinates and are the same in several partitions, because records of one
- * partition would be taken for those of another. This happens if the ids contain the topic and a transform gives
- * several topics the same name, or if the ids leave out the topic or the partition.
+ * Rejects IDs that consist of a record's coordinates and are the same in several partitions, because records of one
+ * partition would be taken for those of another. This happens if the IDs contain the topic and a transform gives
+ * several topics the same name, or if the IDs leave out the topic or the partition.
  */
 public final class CoordinateIdValidator {
     private static final Set<SelectorRoot> COORDINATES =
             EnumSet.of(SelectorRoot.TOPIC, SelectorRoot.PARTITION, SelectorRoot.OFFSET);
 
     private final Set<SelectorRoot> parts;
-    private final String remedy;
+    private final String fix;
 
-    /** Maps the topic and partition as they occur in ids to the original partition of the records. */
+    /** Maps the topic and partition as they occur in IDs to the original partition of the records. */
     private final Map<TopicPartition, TopicPartition> known = new HashMap<>();
 
     private TopicPartition last = new TopicPartition("", 0);
 
-    private CoordinateIdValidator(Set<SelectorRoot> parts, String remedy) {
+    private CoordinateIdValidator(Set<SelectorRoot> parts, String fix) {
         this.parts = parts;
-        this.remedy = remedy;
+        this.fix = fix;
     }
 
     /**
-     * Returns a validator for ids from these selectors. Returns empty if there are no selectors, or if a selector reads
+     * Returns a validator for IDs from these selectors. Returns empty if there are no selectors, or if a selector reads
      * the content of the event.
      *
-     * @param remedy the end of the message
+     * @param fix the end of the message
      */
-    public static Optional<CoordinateIdValidator> of(List<Selector> selectors, String remedy) {
+    public static Optional<CoordinateIdValidator> of(List<Selector> selectors, String fix) {
         Set<SelectorRoot> parts = selectors.stream().map(Selector::root).collect(Collectors.toSet());
         return !parts.isEmpty() && COORDINATES.containsAll(parts)
-                ? Optional.of(new CoordinateIdValidator(parts, remedy))
+                ? Optional.of(new CoordinateIdValidator(parts, fix))
                 : Optional.empty();
     }
 
@@ -54,15 +54,15 @@ public final class CoordinateIdValidator {
         return COORDINATES.stream().anyMatch(root -> root.word().equals(selector));
     }
 
-    /** Returns a validator for ids that consist of topic, partition and offset. */
-    public static CoordinateIdValidator ofAll(String remedy) {
-        return new CoordinateIdValidator(COORDINATES, remedy);
+    /** Returns a validator for IDs that consist of topic, partition and offset. */
+    public static CoordinateIdValidator ofAll(String fix) {
+        return new CoordinateIdValidator(COORDINATES, fix);
     }
 
     /**
-     * Checks that the ids of the record's partition are unique.
+     * Checks that the IDs of the record's partition are unique.
      *
-     * @throws RecordException if records of another partition have the same ids
+     * @throws RecordException if records of another partition have the same IDs
      */
     public void validate(SinkRecord record) {
         if (record.originalKafkaPartition() == last.partition()
@@ -79,7 +79,7 @@ public final class CoordinateIdValidator {
                     Reaction.FAIL,
                     "records of " + other + " and " + real + " have the same IDs, so one would be mistaken for the"
                             + " other; "
-                            + remedy);
+                            + fix);
         }
         last = real;
     }

@@ -4,20 +4,20 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The id of an event as it is claimed. Ids have the same order in every task, so that two tasks that claim the same ids
+ * The ID of an event as it is claimed. IDs have the same order in every task, so that two tasks that claim the same IDs
  * wait for each other instead of deadlocking.
  */
 public sealed interface EventId extends Comparable<EventId> {
 
-    /** Returns the id in its normal form. */
+    /** Returns the ID in its normal form. */
     String text();
 
-    /** Returns the id as a UUID, if it is stored as one. */
+    /** Returns the ID as a UUID, if it is stored as one. */
     default Optional<UUID> asUuid() {
         return Optional.empty();
     }
 
-    /** An id that is stored as a UUID. Such ids are ordered as unsigned 128-bit numbers. */
+    /** An ID that is stored as a UUID. Such IDs are ordered as unsigned 128-bit numbers. */
     record OfUuid(UUID uuid) implements EventId {
         @Override
         public String text() {
@@ -42,7 +42,7 @@ public sealed interface EventId extends Comparable<EventId> {
         }
     }
 
-    /** An id that is stored as text. Such ids are compared character by character. */
+    /** An ID that is stored as text. Such IDs are compared character by character. */
     record OfText(String text) implements EventId {
         @Override
         public int compareTo(EventId other) {

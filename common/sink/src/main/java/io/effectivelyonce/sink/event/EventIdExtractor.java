@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Reads the event id of a record from one field, or from several that form an id only together. Only the task thread
+ * Reads the event ID of a record from one field, or from several that form an ID only together. Only the task thread
  * uses this class.
  */
 public final class EventIdExtractor {
-    private static final String REMEDY =
+    private static final String FIX =
             "set event.id.from=topic,partition,offset, and if a transform gives several topics the same name, remove"
                     + " it (table.name.format of the JDBC sink can specify one table for all topics). If the sink has"
                     + " already written, follow " + MessageParts.COLLIDING_TOPICS;
@@ -25,21 +25,21 @@ public final class EventIdExtractor {
     private final List<Selector> selectors;
     private final EventIdType type;
 
-    /** This validator is present if the ids consist only of topic, partition and offset. */
+    /** This validator is present if the IDs consist only of topic, partition and offset. */
     private final Optional<CoordinateIdValidator> coordinateIds;
 
     public EventIdExtractor(List<Selector> selectors, EventIdType type) {
         this.selectors = List.copyOf(selectors);
         this.type = type;
-        this.coordinateIds = CoordinateIdValidator.of(selectors, REMEDY);
+        this.coordinateIds = CoordinateIdValidator.of(selectors, FIX);
     }
 
-    /** Returns the selectors of the id, as they were configured. */
+    /** Returns the selectors of the ID, as they were configured. */
     public String places() {
         return selectors.stream().map(Selector::toString).collect(Collectors.joining(", "));
     }
 
-    /** Returns whether the id, or a part of it, comes from this selector. */
+    /** Returns whether the ID, or a part of it, comes from this selector. */
     public boolean reads(Selector selector) {
         return selectors.stream().anyMatch(part -> part.canonical().equals(selector.canonical()));
     }
@@ -53,7 +53,7 @@ public final class EventIdExtractor {
     }
 
     /**
-     * Returns whether the ids consist only of topic, partition and offset, and so do not depend on the content of the
+     * Returns whether the IDs consist only of topic, partition and offset, and so do not depend on the content of the
      * event.
      */
     public boolean isOfCoordinates() {
@@ -61,10 +61,10 @@ public final class EventIdExtractor {
     }
 
     /**
-     * Returns the record's id; empty if one of its fields is missing, null or empty, or if no selector is configured.
+     * Returns the record's ID; empty if one of its fields is missing, null or empty, or if no selector is configured.
      *
-     * @throws RecordException if the id is built from the record's position in Kafka, and records of another partition
-     *     would get the same ids
+     * @throws RecordException if the ID is built from the record's position in Kafka, and records of another partition
+     *     would get the same IDs
      */
     public Optional<EventId> read(SinkRecord record) {
         coordinateIds.ifPresent(ids -> ids.validate(record));
@@ -72,12 +72,12 @@ public final class EventIdExtractor {
     }
 
     /**
-     * Reads the id without checking that it is unique. This serves a sink that does not deduplicate by id, so that
-     * several events may have the same id.
+     * Reads the ID without checking that it is unique. This serves a sink that does not deduplicate by ID, so that
+     * several events may have the same ID.
      */
     public Optional<EventId> select(SinkRecord record) {
         if (selectors.isEmpty()) {
-            // An id without parts would be the same for all events.
+            // An ID without parts would be the same for all events.
             return Optional.empty();
         }
         if (selectors.size() == 1) {
@@ -102,7 +102,7 @@ public final class EventIdExtractor {
     }
 
     /**
-     * Returns the {@linkplain Selector#hint hint} of a selector for the message about a record without an id, or an
+     * Returns the {@linkplain Selector#hint hint} of a selector for the message about a record without an ID, or an
      * empty string.
      */
     public String hint(SinkRecord record) {
@@ -114,9 +114,9 @@ public final class EventIdExtractor {
     }
 
     /**
-     * Returns the id of a record for a sink that has no way to do without it.
+     * Returns the ID of a record for a sink that has no way to do without it.
      *
-     * @throws RecordException with this reaction if the record has no id
+     * @throws RecordException with this reaction if the record has no ID
      */
     public EventId require(SinkRecord record, RecordException.Reaction reaction) {
         return read(record)

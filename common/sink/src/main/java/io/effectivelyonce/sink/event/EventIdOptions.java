@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The options for event ids, in the sinks that deduplicate events by their ids. */
+/** The options for event IDs, in the sinks that deduplicate events by their IDs. */
 public final class EventIdOptions {
     public static final String FROM = "event.id.from";
     public static final String TYPE = "event.id.type";
@@ -25,7 +25,7 @@ public final class EventIdOptions {
     /**
      * Adds the options.
      *
-     * @param selectors accepts the selectors that the sink allows for ids
+     * @param selectors accepts the selectors that the sink allows for IDs
      */
     public static void define(OptionGroup group, ConfigDef.Validator selectors) {
         group.add(
@@ -52,7 +52,7 @@ public final class EventIdOptions {
                         + " fails.");
     }
 
-    /** An empty list of selectors counts as not set, because without a selector all events would have the same id. */
+    /** An empty list of selectors counts as not set, because without a selector all events would have the same ID. */
     public static EventIdExtractor extractor(OptionValues values) {
         List<String> selectors = values.isSet(FROM) ? values.getList(FROM) : List.of(DEFAULT_FROM);
         return new EventIdExtractor(
@@ -64,8 +64,8 @@ public final class EventIdOptions {
     }
 
     /**
-     * Requires the consumer name of a sink that records event ids. The connector's name is no safe default, because a
-     * renamed connector would find none of its ids.
+     * Requires the consumer name of a sink that records event IDs. The connector's name is no safe default, because a
+     * renamed connector would find none of its IDs.
      */
     public static void requireConsumer(OptionValues values, OptionRules rules, String key) {
         if (values.isSet(key)) {
@@ -83,7 +83,7 @@ public final class EventIdOptions {
                 missing + "That is the connector's name, unless it was renamed: " + key + "=" + PrintableText.of(name));
     }
 
-    /** Warns of a placeholder in an option that sets ids apart, such as a consumer name, because it isn't replaced. */
+    /** Warns of a placeholder in an option that sets IDs apart, such as a consumer name, because it isn't replaced. */
     public static Optional<String> placeholderWarning(OptionValues values, String key) {
         return values.text(key).contains("${") || ForeignPlaceholders.TEXT.occurIn(values.text(key))
                 ? Optional.of(key + " takes no placeholders and is the same for all records, so events with equal IDs"

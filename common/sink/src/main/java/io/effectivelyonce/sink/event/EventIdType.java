@@ -4,9 +4,9 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.QuotedText;
 import java.nio.charset.StandardCharsets;
 
-/** How event ids are stored and compared. */
+/** How event IDs are stored and compared. */
 public enum EventIdType {
-    /** Ids are stored in sixteen bytes, so all spellings of a UUID are the same id. */
+    /** IDs are stored in sixteen bytes, so all spellings of a UUID are the same ID. */
     UUID("uuid") {
         @Override
         public EventId parse(String text) {
@@ -23,7 +23,7 @@ public enum EventIdType {
         }
     },
 
-    /** Ids are any text, in which case and spaces are significant. */
+    /** IDs are any text, in which case and spaces are significant. */
     TEXT("text") {
         @Override
         public EventId parse(String text) {
@@ -38,7 +38,7 @@ public enum EventIdType {
     };
 
     /**
-     * An index entry of PostgreSQL holds about 2,700 bytes, and the entry contains the consumer name as well as the id.
+     * An index entry of PostgreSQL holds about 2,700 bytes, and the entry contains the consumer name as well as the ID.
      */
     private static final int MAX_LENGTH = 1_024;
 
@@ -54,13 +54,13 @@ public enum EventIdType {
     }
 
     /**
-     * Parses the text of an id.
+     * Parses the text of an ID.
      *
-     * @throws RecordException if it is not a valid id of this type
+     * @throws RecordException if it is not a valid ID of this type
      */
     public abstract EventId parse(String text);
 
-    /** Returns the id for the joined values of several selectors. */
+    /** Returns the ID for the joined values of several selectors. */
     EventId ofParts(String joined) {
         return parse(joined);
     }

@@ -10,7 +10,7 @@ import org.apache.kafka.connect.data.Struct;
 
 /**
  * Hashes Connect data to 64 bits. Unlike {@code hashCode()}, it reads the bytes of arrays, leaves schemas out, and
- * gives similar keys different results, so that equal results can be taken for equal values. The hash of a held key is
+ * gives similar keys different results, so that equal results can be taken for equal values. The hash of a blocked key is
  * stored, so the result for a value must never change.
  */
 public final class Fingerprint {
@@ -79,7 +79,7 @@ public final class Fingerprint {
         return combine(combine(of(name, depth + 1), of(value, depth + 1)), 0);
     }
 
-    /** The text of a date lacks its milliseconds, and the subclasses in java.sql refuse {@code toInstant()}. */
+    /** The text of a date lacks its milliseconds, and the subclasses in java.sql reject {@code toInstant()}. */
     @SuppressWarnings("JavaUtilDate")
     private static String textOf(Object value) {
         return value instanceof Date date ? Long.toString(date.getTime()) : value.toString();

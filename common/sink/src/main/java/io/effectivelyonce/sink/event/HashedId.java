@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
- * Hashes an id that consists of several fields to a UUID, so that such ids fit into the same claims table as other ids.
+ * Hashes an ID that consists of several fields to a UUID, so that such IDs fit into the same claims table as other IDs.
  * The UUID has version 8, which allows arbitrary bits.
  */
 final class HashedId {

@@ -11,7 +11,7 @@ public final class TextValidator {
      * Returns the text if it is valid.
      *
      * @param what names the text in the message
-     * @throws RecordException if PostgreSQL would refuse it or store something else
+     * @throws RecordException if PostgreSQL would reject it or store something else
      */
     public static String requireValid(String what, String text) {
         if (text.indexOf(0) >= 0) {

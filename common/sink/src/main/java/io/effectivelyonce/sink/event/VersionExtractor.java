@@ -25,7 +25,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Extracts the version of a record: a whole number from 0 to 2^63-2. Search servers also accept 2^63-1, but then no
- * later version could replace the document. They silently truncate 1.5 to 1, and refuse a whole request because of one
+ * later version could replace the document. They silently truncate 1.5 to 1, and reject a whole request because of one
  * negative version.
  */
 public final class VersionExtractor {
@@ -34,7 +34,7 @@ public final class VersionExtractor {
     /** Numbers of this length always fit into a long. */
     private static final int DIGITS_OF_A_LONG = 18;
 
-    /** A number with more digits than this is refused without being parsed. No valid version is as long. */
+    /** A number with more digits than this is rejected without being parsed. No valid version is as long. */
     private static final int MAX_DIGITS = 40;
 
     /** From this magnitude on, adjacent whole numbers can have the same double value. */

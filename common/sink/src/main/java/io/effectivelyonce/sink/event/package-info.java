@@ -1,2 +1,2 @@
-/** The id of an event: where a record contains it, and how it is compared and stored. */
+/** The ID of an event: where a record contains it, and how it is compared and stored. */
 package io.effectivelyonce.sink.event;

@@ -11,12 +11,12 @@ public interface DedupeTable {
     String consumer();
 
     /**
-     * Returns the evidence for each of the ids that has a row. The result is empty if the sink has not created the
+     * Returns the evidence for each of the IDs that has a row. The result is empty if the sink has not created the
      * table yet.
      */
     Map<String, Evidence> find(Collection<String> ids);
 
-    /** Returns the texts of the sink's {@code StoredOptions} by topic. */
+    /** Returns the strings of the sink's {@code StoredOptions} by topic. */
     Map<String, String> storedOptions();
 
     /** Records an event as done without applying it, so that the sink drops it as a duplicate. */

@@ -18,7 +18,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * server forgets. All entries are documents of one hidden index, and an entry's external version is that of the newest
  * delete.
  *
- * <p>An entry belongs to one <em>life</em> of an index. The life is an id in the index's {@code _meta}, which a restore
+ * <p>An entry belongs to one <em>life</em> of an index. The life is an ID in the index's {@code _meta}, which a restore
  * keeps, and which a new index of the same name lacks. Until the sink has recorded a life, it is the index's UUID.
  *
  * <p>A copy under another name begins a life of its own, so that its deletes don't affect the original. It still reads
@@ -47,7 +47,7 @@ public final class DeleteEntries {
 
     private DeleteEntries() {}
 
-    /** Returns the id of a document's entry in each life. */
+    /** Returns the ID of a document's entry in each life. */
     public static List<String> ids(List<String> lives, String documentId, Optional<String> routing) {
         return lives.stream().map(life -> id(life, documentId, routing)).toList();
     }
@@ -57,7 +57,7 @@ public final class DeleteEntries {
         return ids.stream().filter(found::containsKey).max(Comparator.comparing(found::get));
     }
 
-    /** The id is a hash, because a document's id can be personal data. */
+    /** The ID is a hash, because a document's ID can be personal data. */
     private static String id(String life, String documentId, Optional<String> routing) {
         String route = routing.orElse("");
         String document = life + "|" + route.length() + "|" + route + "|" + documentId;
@@ -73,7 +73,7 @@ public final class DeleteEntries {
         return JsonObjects.text(Map.of("ids", ids));
     }
 
-    /** Returns the type of the error with which the server has refused a look-up of any entry. */
+    /** Returns the type of the error with which the server has rejected a look-up of any entry. */
     public static Optional<String> error(Map<String, Object> response) {
         return documents(response)
                 .flatMap(entry -> Stream.ofNullable(entry.get("error") instanceof Map<?, ?> error ? error : null))
@@ -81,7 +81,7 @@ public final class DeleteEntries {
                 .findFirst();
     }
 
-    /** Returns the versions of those entries that exist, by id, or empty unless the response answers every id. */
+    /** Returns the versions of those entries that exist, by ID, or empty unless the response answers every ID. */
     public static Optional<Map<String, Long>> versions(List<String> ids, Map<String, Object> response) {
         List<Map<?, ?>> entries =
                 documents(response).filter(entry -> entry.containsKey("found")).toList();
@@ -103,7 +103,7 @@ public final class DeleteEntries {
                 : Stream.empty();
     }
 
-    /** Looks entries up for the CLI. Returns the versions of those that exist, by id. */
+    /** Looks entries up for the CLI. Returns the versions of those that exist, by ID. */
     public static Map<String, Long> lookUp(SearchCluster cluster, List<String> ids) {
         if (ids.isEmpty()) {
             return Map.of();

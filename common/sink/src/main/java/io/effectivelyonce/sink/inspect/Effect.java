@@ -3,7 +3,7 @@ package io.effectivelyonce.sink.inspect;
 import java.util.Map;
 
 /**
- * A statement, row, document or request that a sink would write for a record. Parts that don't apply are empty texts.
+ * A statement, row, document or request that a sink would write for a record. Parts that don't apply are empty strings.
  * Only the values and the body contain data of the record.
  *
  * @param values the parameters, columns or headers in their order; null stands for SQL's null

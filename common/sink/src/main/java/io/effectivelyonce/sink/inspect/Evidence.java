@@ -9,9 +9,9 @@ import java.util.Optional;
  *
  * @param at when the sink recorded the event, if it stores that; for {@link Finding#UNCOVERED}, the time of the table's
  *     first row
- * @param protectedUntil when the idempotency key that prevents a second effect may expire at the service
+ * @param protectedUntil when the idempotency key that prevents a duplicate side effect may expire at the service
  * @param claimsBegan when the sink's claims began in the record's partition, if they begin at a later offset
- * @param rejected whether the delivery table shows only that the last attempt was refused, and nothing of earlier ones
+ * @param rejected whether the delivery table shows only that the last attempt was rejected, and nothing of earlier ones
  */
 public record Evidence(
         Finding finding,

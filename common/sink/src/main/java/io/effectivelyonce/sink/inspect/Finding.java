@@ -13,9 +13,9 @@ public enum Finding {
     REPLACEABLE,
     /** The target has a newer version than the record's. */
     SUPERSEDED,
-    /** The sink's table has no row for the event id, although the table covers the record's time. */
+    /** The sink's table has no row for the event ID, although the table covers the record's time. */
     NOT_APPLIED,
-    /** The sink's table has no row for the event id, but all rows of the table are newer than the record. */
+    /** The sink's table has no row for the event ID, but all rows of the table are newer than the record. */
     UNCOVERED,
     /**
      * The target itself shows that the effect is absent: by a lower version, no document, or the status of a request.
@@ -31,15 +31,15 @@ public enum Finding {
     INVALID,
     /** The record's request was sent, and no response shows whether the service carried it out. */
     IN_DOUBT,
-    /** The sink records nothing, but an idempotency key or a version prevents a second effect. */
+    /** The sink records nothing, but an idempotency key or a version prevents a duplicate side effect. */
     REPEATABLE,
     /** The sink records nothing, and writing the record again would undo later events of its key. */
     OVERWRITES,
-    /** The sink records nothing, and nothing prevents a second effect. */
+    /** The sink records nothing, and nothing prevents a duplicate side effect. */
     UNPROTECTED,
-    /** The record is too old for the sink to recognise a duplicate, and the sink would skip or reject it. */
+    /** The record is too old for the sink to detect a duplicate, and the sink would skip or reject it. */
     TOO_OLD,
-    /** The record is too old for the sink to recognise a duplicate, and would stop the task. */
+    /** The record is too old for the sink to detect a duplicate, and would fail the task. */
     STOPS_TASK;
 
     /** Returns whether the target already has the event or a newer version of it. */

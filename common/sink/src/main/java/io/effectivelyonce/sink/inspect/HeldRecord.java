@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A dead letter that holds its key, so that the key's later records can't overtake it. The key's <em>head</em> is a
- * record that the sink has rejected, and its <em>followers</em> are the later records, which were never tried.
+ * A dead letter that blocks its key, so that the key's later records can't overtake it. The <em>blocking record</em>
+ * is the one that the sink rejected. The <em>waiting records</em> are the later ones, which were never tried.
  *
  * @param position the record's place among the held records of its key, whatever their partitions
- * @param eventId the event id in its stored form; empty if the record has no valid one
- * @param isFollower whether the record was never tried. A follower stays one after its head was repaired.
+ * @param eventId the event ID in its stored form; empty if the record has no valid one
+ * @param isFollower whether this is a waiting record. It remains one after the blocking record is repaired.
  */
 public record HeldRecord(
         HeldKey key,

@@ -6,13 +6,13 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Lets the CLI read and release the held records of one consumer name. Each change is committed at once. */
 public interface HeldRecords {
     /**
-     * Returns the records that hold their key, with those of each key in their order. A record stops holding its key as
-     * soon as its event id has a claim. This method writes nothing.
+     * Returns the records that block their key, with those of each key in their order. A record stops blocking its key as
+     * soon as its event ID has a claim. This method writes nothing.
      */
     List<HeldRecord> open();
 
     /**
-     * Releases a record that has had its effect, was corrected, dismissed or filtered. It then holds nothing, even in a
+     * Releases a record that has been applied, was corrected, dismissed or filtered. It then blocks nothing, even in a
      * replay, and even if it has left no claim.
      */
     void close(HeldRecord record);
@@ -20,6 +20,6 @@ public interface HeldRecords {
     /** Does the same for a record that may have no row, such as a dead letter from before the option was set. */
     void close(SinkRecord record);
 
-    /** Makes a follower the head of its key, because it was tried and rejected. */
+    /** Makes a waiting record the blocking record of its key, because it was tried and rejected. */
     void markRejected(HeldRecord record);
 }

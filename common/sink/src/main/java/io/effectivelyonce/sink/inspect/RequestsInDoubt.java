@@ -3,7 +3,7 @@ package io.effectivelyonce.sink.inspect;
 import java.time.Instant;
 import java.util.List;
 
-/** The HTTP requests or mails in a delivery table of which it is unknown whether the service carried them out. */
+/** The HTTP requests or emails in a delivery table of which it is unknown whether the service carried them out. */
 public interface RequestsInDoubt {
     record Request(String eventId, int attempt, Instant since) {}
 

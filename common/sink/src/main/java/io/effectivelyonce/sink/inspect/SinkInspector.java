@@ -81,7 +81,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     protected abstract DetachedTask newTask(Map<String, String> props, TaskPurpose purpose);
 
     /**
-     * Refuses a record that is invalid only because of what the target is, such as a {@link RestampedRecord} whose
+     * Rejects a record that is invalid only because of what the target is, such as a {@link RestampedRecord} whose
      * timestamp the target needs. This may ask the server.
      */
     protected void refuseIfUnfitForTarget(ConvertedRecord<E> read) {}
@@ -161,7 +161,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return ids.isPresent();
     }
 
-    /** Returns the event id in its stored form, even if the rest of the record is invalid. */
+    /** Returns the event ID in its stored form, even if the rest of the record is invalid. */
     public final Optional<String> eventId(SinkRecord record) {
         try {
             return ids.flatMap(extractor -> extractor.select(original(record))).map(EventId::text);
@@ -223,7 +223,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
-    /** Returns whether the sink refuses a dead letter because it needs a timestamp that the queue may have replaced. */
+    /** Returns whether the sink rejects a dead letter because it needs a timestamp that the queue may have replaced. */
     public final boolean refusesTimestampOf(SinkRecord record) {
         try {
             read(record);
@@ -241,7 +241,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
                 .orElse("the sink ignores this tombstone");
     }
 
-    /** Returns the form in which the sink stores an id that an operator has typed. */
+    /** Returns the form in which the sink stores an ID that an operator has typed. */
     public final String storedId(String typed) {
         try {
             return ids.map(extractor -> extractor.type().parse(typed).text()).orElse(typed);
@@ -316,7 +316,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.of(read);
     }
 
-    /** Gives a dead letter the coordinates of its record, if the connector re-drives dead letters. */
+    /** Gives a dead letter the coordinates of its record, if the connector redrives dead letters. */
     private SinkRecord original(SinkRecord record) {
         return RedriveOptions.isEnabled(props) ? DeadLetterConverter.original(record) : record;
     }

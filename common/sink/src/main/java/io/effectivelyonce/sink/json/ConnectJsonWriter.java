@@ -67,7 +67,7 @@ public final class ConnectJsonWriter {
     }
 
     /**
-     * Appends the value, and refuses a field with JSON text that would nest the whole value deeper than this.
+     * Appends the value, and rejects a field with JSON text that would nest the whole value deeper than this.
      *
      * @param forms see {@link #text}
      */

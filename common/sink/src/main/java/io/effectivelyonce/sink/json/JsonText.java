@@ -23,7 +23,7 @@ public final class JsonText {
             .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
             .build();
 
-    /** The first token of a text, whether the text has a single value, and how many levels its first value has. */
+    /** The first token of a string, whether the string has a single value, and how many levels its first value has. */
     public record Content(JsonToken first, boolean single, int depth) {}
 
     private JsonText() {}
@@ -54,7 +54,7 @@ public final class JsonText {
     }
 
     /**
-     * Says where a text is not JSON, or which limit it exceeds. The parser's own messages are not used, because they
+     * Says where a string is not JSON, or which limit it exceeds. The parser's own messages are not used, because they
      * quote the text.
      */
     public static String problem(IOException e) {

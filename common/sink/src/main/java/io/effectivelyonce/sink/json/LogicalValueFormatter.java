@@ -32,7 +32,7 @@ final class LogicalValueFormatter {
             if (format.numericDates()) {
                 return value instanceof Date ? (Object) TimeValues.count(schema, value) : value;
             }
-            // A time that arrives as a struct stays a struct, because existing indices and receivers rely on its
+            // A time that arrives as a struct stays a struct, because existing indices and endpoints rely on its
             // fields.
             return value instanceof Struct ? value : time(type, schema, value, format);
         }

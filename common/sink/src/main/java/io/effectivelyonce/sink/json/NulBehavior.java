@@ -34,7 +34,7 @@ public enum NulBehavior {
     /** Matches an escaped NUL, and an escaped backslash, whose second character must not begin an escape. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\\\\\|\\\\u0000");
 
-    /** Returns the value to store. The record isn't changed, so its id, key and version are read as they were sent. */
+    /** Returns the value to store. The record isn't changed, so its ID, key and version are read as they were sent. */
     public SelectedValue apply(SelectedValue selected) {
         return this == KEEP || !selected.hasValue()
                 ? selected

@@ -18,7 +18,7 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 
 /**
- * Converts JSON values to the types of their schema. A value that doesn't fit is refused, whereas Connect's
+ * Converts JSON values to the types of their schema. A value that doesn't fit is rejected, whereas Connect's
  * JsonConverter would turn it into 0, false or another number.
  */
 final class SchemaValueConverter {

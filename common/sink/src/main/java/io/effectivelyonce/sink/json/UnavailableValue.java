@@ -25,7 +25,7 @@ import org.apache.kafka.connect.data.Struct;
  * taken from an earlier event, which may have been rejected or removed by compaction.
  */
 public final class UnavailableValue {
-    /** The remedy leads to the check of the table, because that setting can make the application's updates fail. */
+    /** The fix leads to the check of the table, because that setting can make the application's updates fail. */
     public static final String REMEDY = "The source table needs REPLICA IDENTITY FULL, but check the table before you"
             + " set that: see docs/guides/change-data-capture.md#prepare-the-source";
 

@@ -189,7 +189,7 @@ public final class InFlightLimit {
             end(this, nanos.getAsLong() - began >= MIN_TIMEOUT ? End.TIMEOUT : End.OTHER);
         }
 
-        /** Ends a request that the server has refused as a whole because it is too busy. */
+        /** Ends a request that the server has rejected as a whole because it is too busy. */
         public void tooBusy() {
             end(this, End.TOO_BUSY);
         }

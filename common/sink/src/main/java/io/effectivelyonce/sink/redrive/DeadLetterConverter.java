@@ -12,9 +12,9 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Converts records of a dead letter queue under their original topic, partition and offset. Ids, versions and names
+ * Converts records of a dead letter queue under their original topic, partition and offset. IDs, versions and names
  * that are derived from these coordinates are then the same as in the first delivery, so a second delivery has no
- * second effect.
+ * duplicate side effect.
  */
 public final class DeadLetterConverter<E> implements RecordConverter<E> {
     private static final String PREFIX = "__connect.errors.";

@@ -56,7 +56,7 @@ public final class RestampedRecord extends SinkRecord {
     }
 
     /**
-     * Refuses a record of this class.
+     * Rejects a record of this class.
      *
      * @param use what needs the timestamp, as the subject of a sentence
      */
@@ -66,7 +66,7 @@ public final class RestampedRecord extends SinkRecord {
         }
     }
 
-    /** The error stops the task, because a rejection would only hand the dead letter on to a further queue. */
+    /** The error fails the task, because a rejection would only hand the dead letter on to a further queue. */
     public RecordException timestampError(String use) {
         String position = originalTopic() + ":" + originalKafkaPartition() + ":" + originalKafkaOffset();
         return new RecordException(

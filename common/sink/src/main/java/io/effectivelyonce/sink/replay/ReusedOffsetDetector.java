@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges and reports the records of a sink whose ids or versions consist of offsets, and that would mistake the events
+ * Judges and reports the records of a sink whose IDs or versions consist of offsets, and that would mistake the events
  * of another topic of the same name for old ones. Each task has one detector, which is thread-safe.
  */
 public final class ReusedOffsetDetector {
@@ -29,8 +29,8 @@ public final class ReusedOffsetDetector {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsetDetector.class);
 
-    /** No short remedy is right both for an empty topic and for a mirror. */
-    private static final String REMEDY =
+    /** No short fix is right both for an empty topic and for a mirror. */
+    private static final String FIX =
             "Do not skip the record or reset the offsets; follow \"Reused offsets\" in " + MessageParts.REUSED_OFFSETS;
 
     private static final String CONSEQUENCE =
@@ -65,13 +65,13 @@ public final class ReusedOffsetDetector {
                             + " another cluster. {}.",
                     Coordinates.of(record),
                     evidence,
-                    REMEDY);
+                    FIX);
         }
     }
 
-    /** Returns the error that stops the task when the sink has evidence of another topic of the same name. */
+    /** Returns the error that fails the task when the sink has evidence of another topic of the same name. */
     public static RecordException error(String evidence) {
-        return new RecordException(RecordException.Reaction.FAIL, evidence + ". " + CONSEQUENCE + ". " + REMEDY);
+        return new RecordException(RecordException.Reaction.FAIL, evidence + ". " + CONSEQUENCE + ". " + FIX);
     }
 
     /** Counts a record of another topic that the user has chosen to skip, and logs it once a minute. */
@@ -93,7 +93,7 @@ public final class ReusedOffsetDetector {
                     Coordinates.of(record),
                     evidence,
                     CONSEQUENCE,
-                    REMEDY);
+                    FIX);
         }
     }
 
@@ -122,7 +122,7 @@ public final class ReusedOffsetDetector {
                 .orElse("");
         return new RecordException(
                 RecordException.Reaction.FAIL,
-                "the record is new, but " + HIGHER_OFFSET + ", so it would be dropped." + spelling + " " + REMEDY
+                "the record is new, but " + HIGHER_OFFSET + ", so it would be dropped." + spelling + " " + FIX
                         + ". Only if another sink has filled the target from these same records, set "
                         + TooOldBehavior.OPTION + "=skip instead, and only until this one has caught up, because that"
                         + " also drops events that are older than the stored event IDs or, in an index, from a"
@@ -145,7 +145,7 @@ public final class ReusedOffsetDetector {
                         "{}: by its timestamp the record is new, but {}, so it was dropped. {}.",
                         Coordinates.of(record.record()),
                         HIGHER_OFFSET,
-                        REMEDY);
+                        FIX);
             }
         }
     }

@@ -6,10 +6,10 @@ import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * The choices for a record that is too old. Such a record is older than the claims or other state that the sink has
- * kept, so the sink cannot know whether the record has had its effect.
+ * kept, so the sink cannot know whether the record has been applied.
  */
 public enum TooOldBehavior {
-    /** The task stops at the record. */
+    /** The task fails at the record. */
     FAIL,
     /** The record is skipped and counted as filtered. */
     SKIP,

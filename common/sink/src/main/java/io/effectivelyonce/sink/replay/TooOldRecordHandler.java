@@ -56,7 +56,7 @@ public final class TooOldRecordHandler {
     }
 
     /**
-     * Returns the error with which a record that is too old is rejected or stops the task, or empty if the record is
+     * Returns the error with which a record that is too old is rejected or fails the task, or empty if the record is
      * skipped or applied. This method neither counts nor logs the record.
      */
     public Optional<RecordException> error(String reason) {

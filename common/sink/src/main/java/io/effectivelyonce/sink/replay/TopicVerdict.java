@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Says whether a record is from another topic of the same name than the one that a sink has read, by the rule of
- * {@link OffsetCheckpoint}. {@link #of} decides that for all sinks whose ids or versions are offsets, and each sink
+ * {@link OffsetCheckpoint}. {@link #of} decides that for all sinks whose IDs or versions are offsets, and each sink
  * chooses its reaction.
  */
 public sealed interface TopicVerdict {

@@ -3,13 +3,13 @@ package io.effectivelyonce.sink.selector;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** Joins the parts of an id to one string, such as {@code tenant|order}. */
+/** Joins the parts of an ID to one string, such as {@code tenant|order}. */
 public final class CompositeId {
     private CompositeId() {}
 
     /**
      * Joins the parts by {@code |}. Inside a part, {@code |} is escaped by a backslash, or {@code a|b} and {@code c}
-     * would be the same id as {@code a} and {@code b|c}. A single part stays as it is.
+     * would be the same ID as {@code a} and {@code b|c}. A single part stays as it is.
      */
     public static String of(List<String> parts) {
         if (parts.size() == 1) {

@@ -15,13 +15,13 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * A record in which an optional field equals its schema's default, and which has passed a converter or a transform that
- * may have put the default in place of a null. The task stops if the sink uses that field. {@link Selector} checks what
+ * may have put the default in place of a null. The task fails if the sink uses that field. {@link Selector} checks what
  * it selects; whatever reads a record's key or value in another way must call {@link #refuseIfDefault}.
  */
 public final class DefaultedRecord extends SinkRecord {
-    private final Map<SelectorRoot, String> remedies;
+    private final Map<SelectorRoot, String> fixes;
 
-    private DefaultedRecord(SinkRecord record, Map<SelectorRoot, String> remedies) {
+    private DefaultedRecord(SinkRecord record, Map<SelectorRoot, String> fixes) {
         super(
                 record.topic(),
                 record.kafkaPartition(),
@@ -36,24 +36,24 @@ public final class DefaultedRecord extends SinkRecord {
                 record.originalTopic(),
                 record.originalKafkaPartition(),
                 record.originalKafkaOffset());
-        this.remedies = remedies;
+        this.fixes = fixes;
     }
 
     /** Returns a converter that hands such records to the given one as instances of this class. */
     public static <E> RecordConverter<E> markingFor(Map<String, String> props, RecordConverter<E> converter) {
-        Map<SelectorRoot, String> remedies = NullReplacers.remedies(props);
-        if (remedies.isEmpty()) {
+        Map<SelectorRoot, String> fixes = NullReplacers.fixes(props);
+        if (fixes.isEmpty()) {
             return converter;
         }
-        List<String> times = remedies.containsKey(SelectorRoot.VALUE) ? NullReplacers.convertedTimes(props) : List.of();
+        List<String> times = fixes.containsKey(SelectorRoot.VALUE) ? NullReplacers.convertedTimes(props) : List.of();
         return record -> {
-            times.forEach(time -> refuseIfOptional(record, time, remedies.get(SelectorRoot.VALUE)));
-            return converter.convert(marked(record, remedies));
+            times.forEach(time -> refuseIfOptional(record, time, fixes.get(SelectorRoot.VALUE)));
+            return converter.convert(marked(record, fixes));
         };
     }
 
     /** Any value of a converted time may be its default, because the schema no longer shows that. */
-    private static void refuseIfOptional(SinkRecord record, String time, String remedy) {
+    private static void refuseIfOptional(SinkRecord record, String time, String fix) {
         if (record.value() instanceof Struct struct
                 && struct.schema().field(time) != null
                 && struct.schema().field(time).schema().isOptional()
@@ -61,16 +61,16 @@ public final class DefaultedRecord extends SinkRecord {
             throw new RecordException(
                     RecordException.Reaction.FAIL,
                     "'" + time + "' may have been null, because TimestampConverter hides its schema's default: "
-                            + remedy);
+                            + fix);
         }
     }
 
-    private static SinkRecord marked(SinkRecord record, Map<SelectorRoot, String> remedies) {
+    private static SinkRecord marked(SinkRecord record, Map<SelectorRoot, String> fixes) {
         if (defaultIn(record.keySchema(), record.key(), "key").isEmpty()
                 && defaultIn(record.valueSchema(), record.value(), "value").isEmpty()) {
             return record;
         }
-        DefaultedRecord marked = new DefaultedRecord(record, remedies);
+        DefaultedRecord marked = new DefaultedRecord(record, fixes);
         if (record instanceof RestampedRecord) {
             // Such a record must keep its class, so all its fields count as used.
             refuseIfDefault(marked, SelectorRoot.KEY, "key", SelectedValue.of(record.keySchema(), record.key()));
@@ -91,12 +91,12 @@ public final class DefaultedRecord extends SinkRecord {
      * @param root where in the record that part is
      */
     public static void refuseIfDefault(SinkRecord record, SelectorRoot root, String name, SelectedValue used) {
-        if (record instanceof DefaultedRecord marked && marked.remedies.containsKey(root)) {
+        if (record instanceof DefaultedRecord marked && marked.fixes.containsKey(root)) {
             defaultIn(used.schema(), used.value(), name).ifPresent(field -> {
                 throw new RecordException(
                         RecordException.Reaction.FAIL,
                         "'" + field + "' equals its schema's default, and may have been null: "
-                                + marked.remedies.get(root));
+                                + marked.fixes.get(root));
             });
         }
     }

@@ -89,7 +89,7 @@ public enum ForeignPlaceholders {
     }
 
     /**
-     * Refuses a foreign placeholder that is evidently meant for the sink. Any other may be meant for the receiver, and
+     * Rejects a foreign placeholder that is evidently meant for the sink. Any other may be meant for the endpoint, and
      * gets only a {@link #warning}.
      */
     public void check(String option, String text, OptionRules rules) {
@@ -140,7 +140,7 @@ public enum ForeignPlaceholders {
     }
 
     /**
-     * Beside working placeholders, a word such as $pageview or $oid is probably meant for the receiver, or is part of
+     * Beside working placeholders, a word such as $pageview or $oid is probably meant for the endpoint, or is part of
      * the data.
      */
     private Stream<MatchResult> findAll(String text) {

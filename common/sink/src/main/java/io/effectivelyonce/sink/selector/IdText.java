@@ -9,18 +9,18 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Converts an id to text. Ids are compared as text, so two different ids must never become equal. An id in a header
- * that the header converter has converted ({@code 007} becomes the number 7) is therefore refused, and so is a type
+ * Converts an ID to text. IDs are compared as text, so two different IDs must never become equal. An ID in a header
+ * that the header converter has converted ({@code 007} becomes the number 7) is therefore rejected, and so is a type
  * whose values can be written in more than one way.
  */
 public final class IdText {
     private IdText() {}
 
     /**
-     * Returns the id as text, without any change of case or blanks. Sixteen bytes become a UUID, and other bytes
+     * Returns the ID as text, without any change of case or blanks. Sixteen bytes become a UUID, and other bytes
      * hexadecimal digits.
      *
-     * @param selector where the id came from
+     * @param selector where the ID came from
      * @param selected a value that is not null
      * @throws RecordException if the value is not text, bytes or a whole number, is a number from a header, or has
      *     {@linkplain LostBytes lost bytes}
@@ -58,7 +58,7 @@ public final class IdText {
 
     /**
      * Returns the type of an event as text, so that it can be compared with the types that the configuration lists.
-     * Unlike an id, the value may also be a boolean, a decimal, or a struct, whose type is the name of its schema.
+     * Unlike an ID, the value may also be a boolean, a decimal, or a struct, whose type is the name of its schema.
      */
     public static String ofKind(Selector selector, SelectedValue selected) {
         SelectedValue found = UnionStructs.unwrap(selected);

@@ -5,11 +5,11 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Refuses text as an id or a key if a converter has lost bytes of it, because different keys may then have the same
+ * Rejects text as an ID or a key if a converter has lost bytes of it, because different keys may then have the same
  * text.
  *
  * <p>StringConverter and the default header converter replace all bytes that aren't UTF-8 with the character U+FFFD.
- * That character is refused only in text that they may have decoded. In JSON or Avro it is what the producer wrote, so
+ * That character is rejected only in text that they may have decoded. In JSON or Avro it is what the producer wrote, so
  * a table that has it in its primary key can be copied.
  *
  * <p>A {@link Selector} says where the value was found: its root is a header, the key or the value, and it may name a
@@ -19,7 +19,7 @@ public final class LostBytes {
     private static final char REPLACEMENT = '\uFFFD';
 
     /**
-     * Matches the result of {@code toString()} for a ByteBuffer, which is the same for all ids, and for a byte array,
+     * Matches the result of {@code toString()} for a ByteBuffer, which is the same for all IDs, and for a byte array,
      * which differs each time.
      */
     private static final Pattern OBJECT_NAME =
@@ -39,8 +39,8 @@ public final class LostBytes {
                     + " binary.handling.mode=hex on Debezium's connector. Then republish the events that no other"
                     + " sink has applied");
         }
-        // A small Long or Integer begins with a zero byte. Below 128 it loses no bytes, but it is refused too, or the
-        // target would keep it under a wrong id.
+        // A small Long or Integer begins with a zero byte. Below 128 it loses no bytes, but it is rejected too, or the
+        // target would keep it under a wrong ID.
         boolean binaryNumber = text.length() <= Long.BYTES && text.startsWith("\0");
         boolean replaced = text.indexOf(REPLACEMENT) >= 0 && isReplacementFromConverter(from, found, text);
         if (mayComeFromRawBytes(from, found) && (binaryNumber || replaced)) {
@@ -48,7 +48,7 @@ public final class LostBytes {
         }
     }
 
-    /** The prefixes are tested first, so that ordinary ids don't cost a match of the pattern. */
+    /** The prefixes are tested first, so that ordinary IDs don't cost a match of the pattern. */
     private static boolean isObjectName(String text) {
         return (text.startsWith("java.nio.") || text.startsWith("[B@"))
                 && OBJECT_NAME.matcher(text).matches();
@@ -63,7 +63,7 @@ public final class LostBytes {
     }
 
     /**
-     * Also refuses longer text that begins with a zero byte. MySQL's default collation ignores control characters, so
+     * Also rejects longer text that begins with a zero byte. MySQL's default collation ignores control characters, so
      * it takes such binary keys for equal although no byte was lost.
      */
     public static void refuseInDatabase(Selector from, SelectedValue found) {
@@ -110,7 +110,7 @@ public final class LostBytes {
 
     private static RecordException notText(Selector from) {
         String option = from.root().word() + ".converter";
-        String remedy = from.root() == SelectorRoot.HEADER
+        String fix = from.root() == SelectorRoot.HEADER
                 ? "Have the producer write the header as text in UTF-8. If the connector reads only binary headers,"
                         + " set "
                         + option + "=org.apache.kafka.connect.converters.ByteArrayConverter instead"
@@ -119,6 +119,6 @@ public final class LostBytes {
                         + " org.apache.kafka.connect.converters.IntegerConverter for an Integer, or"
                         + " org.apache.kafka.connect.converters.ByteArrayConverter for other bytes";
         return new RecordException(from + " was read as text, but its bytes are binary or not UTF-8, so different IDs"
-                + " could become one. " + remedy);
+                + " could become one. " + fix);
     }
 }

@@ -32,10 +32,10 @@ final class NullReplacers {
     private NullReplacers() {}
 
     /** Returns what the user can do, for the key and the value if such a plugin reads them. */
-    static Map<SelectorRoot, String> remedies(Map<String, String> props) {
-        Map<SelectorRoot, String> remedies = new EnumMap<>(SelectorRoot.class);
+    static Map<SelectorRoot, String> fixes(Map<String, String> props) {
+        Map<SelectorRoot, String> fixes = new EnumMap<>(SelectorRoot.class);
         if (Risk.REPLACED_NULLS.isAcceptedIn(props)) {
-            return remedies;
+            return fixes;
         }
         for (SelectorRoot part : List.of(SelectorRoot.KEY, SelectorRoot.VALUE)) {
             List<String> steps = new ArrayList<>();
@@ -44,14 +44,14 @@ final class NullReplacers {
                 stepForTransform(props, "transforms." + name, part).ifPresent(steps::add);
             }
             if (!steps.isEmpty()) {
-                remedies.put(
+                fixes.put(
                         part,
                         String.join("; ", steps) + ". A null changes what is written or sent, so first resolve any"
                                 + " requests in doubt. To accept the defaults instead, "
                                 + Risk.REPLACED_NULLS.howToAccept());
             }
         }
-        return remedies;
+        return fixes;
     }
 
     /** Returns the fields of the value to which TimestampConverter gives a new schema, which has no default. */

@@ -174,7 +174,7 @@ public final class Selector {
     }
 
     /**
-     * Refuses a record in which this selector has found nothing only because there are no fields to look in. Whoever
+     * Rejects a record in which this selector has found nothing only because there are no fields to look in. Whoever
      * accepts a missing field must call this method, or each field of such a record would count as missing.
      *
      * @throws RecordException if the path leads into something that is neither an object nor null

@@ -64,7 +64,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     protected abstract Parts<E> startParts(Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics);
 
     /**
-     * Reads the configuration again if the server has refused credentials. This method is called before each
+     * Reads the configuration again if the server has rejected credentials. This method is called before each
      * {@link #put}.
      */
     protected abstract void refreshIfRefused(Supplier<Map<String, String>> props);

@@ -19,7 +19,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * Runs the task of a sink outside a worker, so that the CLI can write chosen records one at a time. For the connector's
  * running tasks this is like one more task that got the same record, so claims, versions and idempotency keys prevent a
- * second effect as usual. It commits no offsets.
+ * duplicate side effect as usual. It commits no offsets.
  */
 public final class DetachedTask implements AutoCloseable {
     /** The outcome of a record, with the reason if it was rejected, or the writer's remark if it was applied. */
@@ -38,7 +38,7 @@ public final class DetachedTask implements AutoCloseable {
 
     public DetachedTask(AbstractSinkTask<?> task, Map<String, String> configured, TaskPurpose purpose) {
         Map<String, String> props = new HashMap<>(configured);
-        // The caller gets each rejection as a result, so none may stop the task or go to a dead letter queue.
+        // The caller gets each rejection as a result, so none may fail the task or go to a dead letter queue.
         props.keySet().removeIf(key -> key.startsWith("errors."));
         props.put("errors.tolerance", "all");
         props.put("errors.log.enable", "true");
@@ -52,7 +52,7 @@ public final class DetachedTask implements AutoCloseable {
     /**
      * Writes a record and waits for its outcome.
      *
-     * @throws ConnectException if the task stops at it, or there is no outcome in time; the task must be closed then
+     * @throws ConnectException if the task fails at it, or there is no outcome in time; the task must be closed then
      */
     public Result write(SinkRecord record, Duration atMost) {
         TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());

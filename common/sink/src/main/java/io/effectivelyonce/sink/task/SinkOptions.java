@@ -80,7 +80,7 @@ public abstract class SinkOptions extends ConnectorOptions {
      */
     protected void checkSinkOptionsOnlyInValidation(OptionValues values, OptionRules rules) {}
 
-    /** States the sink's rules for a configuration that is refused anyway; see {@link #checkIfRefused}. */
+    /** States the sink's rules for a configuration that is rejected anyway; see {@link #checkIfRefused}. */
     protected void checkSinkOptionsIfRefused(OptionValues values, OptionRules rules) {}
 
     /** Returns whether the servers are still checked if this option is rejected; see {@link #isIndependent}. */
@@ -88,7 +88,7 @@ public abstract class SinkOptions extends ConnectorOptions {
         return false;
     }
 
-    /** Returns the options by which the sink makes ids or versions from offsets. Some of the values may be invalid. */
+    /** Returns the options by which the sink makes IDs or versions from offsets. Some of the values may be invalid. */
     protected abstract List<OffsetUse> offsetUses(OptionValues values);
 
     protected abstract SinkTraits traits(OptionValues values);

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Names options that decide the ids of events, their versions, or the address of what a sink has stored.
+ * Names options that decide the IDs of events, their versions, or the address of what a sink has stored.
  *
  * @param applies tells whether an edit of one of the options does the harm; it is asked only after such an edit
  */

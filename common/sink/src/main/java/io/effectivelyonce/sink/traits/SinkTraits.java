@@ -33,7 +33,7 @@ public abstract class SinkTraits {
         return values.text(namesConsumer && !values.isSet(option) ? "name" : option);
     }
 
-    /** Returns a text that is equal for all spellings of the option's value. */
+    /** Returns a string that is equal for all spellings of the option's value. */
     public String meaning(String option) {
         if (option.equals(EventFilter.IN)) {
             return sorted(option);
@@ -59,11 +59,11 @@ public abstract class SinkTraits {
         }
     }
 
-    /** Returns the options of the table in which the sink records the ids of events, if it has one. */
+    /** Returns the options of the table in which the sink records the IDs of events, if it has one. */
     public abstract Optional<IdTable> idTable();
 
     /**
-     * Returns whether the sink or its receiver recognises a repeated event by {@code event.id.from}.
+     * Returns whether the sink or its endpoint deduplicates a repeated event by {@code event.id.from}.
      *
      * @throws org.apache.kafka.common.config.ConfigException if that depends on a file that can't be read here
      */
@@ -97,7 +97,7 @@ public abstract class SinkTraits {
         }
     }
 
-    /** Returns whether the sink gives its receiver an idempotency key. It can fail as {@link #comparesIds} does. */
+    /** Returns whether the sink gives its endpoint an idempotency key. It can fail as {@link #comparesIds} does. */
     public boolean sendsKeys() {
         return false;
     }
@@ -136,7 +136,7 @@ public abstract class SinkTraits {
                 && !List.of("offset", "timestamp").contains(versionSource().orElseThrow());
     }
 
-    /** Returns whether an id or a version comes from the offset, which is new for an event that is published again. */
+    /** Returns whether an ID or a version comes from the offset, which is new for an event that is published again. */
     public boolean reliesOnOffsets() {
         return hasOffsetsAsVersions() || hasOffsetsAsEventIds();
     }

@@ -147,7 +147,7 @@ public final class StoredOptions {
                 : Optional.of(String.join("\n", problems(changes).values()));
     }
 
-    /** Returns the changes in those of the stored texts whose topics the connector reads. */
+    /** Returns the changes in those of the stored strings whose topics the connector reads. */
     public List<Change> changes(Map<String, String> textsByTopic) {
         TransformedTopicNames topics = new TransformedTopicNames(configured);
         return new TreeMap<>(textsByTopic)
@@ -162,7 +162,7 @@ public final class StoredOptions {
         Map<String, String> stored = parse(text);
         Map<String, String> present = present(subject);
         if (stored.containsKey(HASH)) {
-            // Such a text may still have an option that was removed long ago.
+            // Such a string may still have an option that was removed long ago.
             present.values().removeIf(String::isEmpty);
         }
         Map<String, String> edited = new TreeMap<>(stored);

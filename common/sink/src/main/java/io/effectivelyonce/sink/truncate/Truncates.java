@@ -101,7 +101,7 @@ public final class Truncates {
     /**
      * Returns whether the sink skips a record, because it is a listed truncate or precedes a followed one.
      *
-     * @throws RecordException if the record is any other truncate, at which the task stops
+     * @throws RecordException if the record is any other truncate, at which the task fails
      */
     public boolean skips(SinkRecord record) {
         if (!followed.isEmpty() && followed.stream().anyMatch(Position.of(record)::isUpTo)) {
