@@ -97,7 +97,7 @@ class DriverSettingsValidatorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "jdbc:postgresql://server/shop?cloudSqlInstance=Private, name that plugin",
+        "jdbc:postgresql://server/shop?cloudSqlInstance=Private, specify that plugin",
         "jdbc:postgresql://server/shop?socketFactory=a.B&sslMod=Private, sslMod",
         "jdbc:postgresql://server/shop?socketFactory=a.B&autosave=always, autosave",
         "jdbc:postgresql://server/shop?authenticationPluginClassName=a.B&azure.clientSecret=Private, credentials",

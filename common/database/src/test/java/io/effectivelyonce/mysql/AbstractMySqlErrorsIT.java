@@ -57,7 +57,7 @@ abstract class AbstractMySqlErrorsIT extends MySqlFixture {
             INSERT INTO items (name) VALUES ('a') | NO_DEFAULT | column id
             INSERT INTO parts VALUES (2) | RECORD_OR_TABLE | 1526
             SELECT 'a' COLLATE utf8mb4_bin = 'a' COLLATE utf8mb4_general_ci | RECORD_OR_TABLE | 1267
-            INSERT INTO counted VALUES (NULL) | UNAVAILABLE | auto_increment used up
+            INSERT INTO counted VALUES (NULL) | UNAVAILABLE | auto_increment exhausted
             START TRANSACTION READ ONLY; DELETE FROM parts | UNAVAILABLE | 1792
             SELECT * FROM mysql.user | NO_PRIVILEGE | 1142
             CALL mysql.other() | NO_PRIVILEGE | 1370

@@ -177,7 +177,7 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
                         .isEqualTo(Integer.toString(database.server().port()));
             }
             assertThat(problems(config(hosts, "")).get(DatabaseOptions.URL))
-                    .contains("accepts no writes", "name the primary");
+                    .contains("accepts no writes", "to the primary");
         }
     }
 

@@ -48,7 +48,7 @@ class MySqlUrlTest {
             db/shop;password=Private | be read
             db/shop?sslMode=%Private | be read
             db:70000/shop | be read
-            db:3306 | must name a database
+            db:3306 | must include a database
             db/shop?transactionReplay=true | reconnects by itself
             db/shop?autoreconnect=yes | reconnects by itself
             db/shop?useAffectedRows=true | found no row

@@ -38,9 +38,12 @@ final class ConditionalOptions {
             entry("delivery.connection.url", "with `delivery.table`"),
             entry("reconcile.url", "with `behavior.on.unknown=reconcile`"),
             entry("connection.user", "with `auth.type=BASIC`"),
+            entry("connection.password", "with `auth.type=BASIC`"),
             entry("bearer.token", "with `auth.type=BEARER`"),
             entry("api.key.value", "with `auth.type=API_KEY`"),
             entry("oauth2.token.url", "with `auth.type=OAUTH2`"),
+            entry("oauth2.client.id", "with `auth.type=OAUTH2`"),
+            entry("oauth2.client.secret", "with `auth.type=OAUTH2`"),
             entry("template.timezone", "with `format.date` or `format.datetime`"),
             entry("template.currency", "with `format.money`"));
 

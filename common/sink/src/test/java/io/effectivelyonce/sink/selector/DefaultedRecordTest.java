@@ -27,7 +27,7 @@ class DefaultedRecordTest {
     @CsvSource(delimiter = '|', textBlock = """
             value.converter=JsonConverter                                      | value.converter.replace.null.with.default=false
             value.converter=io.confluent.connect.avro.AvroConverter            | ignore.default.for.nullables=true
-            value.converter=io.apicurio.registry.utils.converter.AvroConverter | no option against that
+            value.converter=io.apicurio.registry.utils.converter.AvroConverter | no option to prevent that
             value.converter=Exact transforms.t.type=ExtractNewRecordState transforms.t.add.fields=op | transforms.t.replace.null.with.default=false
             value.converter=Exact transforms.t.type=org.apache.kafka.connect.transforms.Cast$Value   | transforms.t replaces nulls
             """)

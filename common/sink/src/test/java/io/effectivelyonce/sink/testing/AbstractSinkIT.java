@@ -303,7 +303,7 @@ public abstract class AbstractSinkIT {
         "retry.timeout.ms, -2, at least -1",
         "retry.timeout.ms, ${env:TIMEOUT}, config provider named 'env'",
         "errors.deadletterqueue.topic.name, '', would lose invalid records",
-        "errors.deadletterqueue.context.headers.enable, false, can't be re-driven",
+        "errors.deadletterqueue.context.headers.enable, false, can't be redriven",
         "consumer.override.isolation.level, '', aborted Kafka transactions",
         "key.converter, '', copy the worker's key.converter",
         "value.converter, '', ExactJsonConverter",

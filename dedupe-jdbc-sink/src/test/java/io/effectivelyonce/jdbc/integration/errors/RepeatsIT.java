@@ -45,7 +45,7 @@ class RepeatsIT {
                     .mapToObj(n -> row(n, null, fields("id", n)))
                     .toList());
 
-            assertThat(log.text()).doesNotContain("The task waits");
+            assertThat(log.text()).doesNotContain("The task keeps retrying");
         }
         assertThat(postgres.rows("SELECT count(*), count(DISTINCT id), count(DISTINCT tableoid) FROM orders"))
                 .containsExactly("32 32 2");

@@ -41,7 +41,7 @@ class EditsIT extends AbstractCommandIT {
 
         preview("event.id.from=key,header.id")
                 .exits(1)
-                .prints("changed: event.id.from from 'topic,partition,offset' to 'key,header.id'", "second effect");
+                .prints("changed: event.id.from from 'topic,partition,offset' to 'key,header.id'", "applied again");
         assertHarmless(
                 "statements.pay.sql=insert into NAME values (:amount::int + 1)",
                 "when.in=Paid",
