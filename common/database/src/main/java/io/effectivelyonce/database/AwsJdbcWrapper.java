@@ -19,8 +19,8 @@ public final class AwsJdbcWrapper {
     private static final String PLUGINS = "wrapperPlugins";
 
     /**
-     * Only these authentication plugins are used. Other plugins may move a session to another server, where it would lack its
-     * settings and locks.
+     * Only these authentication plugins are used. Other plugins may move a session to another server, where it would
+     * lack its settings and locks.
      */
     private static final Set<String> LOGINS = Set.of("iam", "awsSecretsManager", "federatedAuth", "okta");
 

@@ -100,7 +100,8 @@ public interface Database {
     List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException;
 
     /**
-     * Returns why a crash or a rollback could corrupt the table, as a string that follows the table's name in a message.
+     * Returns why a crash or a rollback could corrupt the table, as a string that follows the table's name in a
+     * message.
      */
     Optional<String> durabilityProblem(Connection connection, TableName table) throws SQLException;
 

@@ -44,8 +44,11 @@ public final class SecretLeakingDriverOptions {
                     "(?!.*user).*",
                     "any field of a secret",
                     "keep the user's name in a field whose name contains \"user\""),
-            new Rule("database", ".*[?&].*", "options that name a variable or a file", "specify the database in the"
-                    + " URL"));
+            new Rule(
+                    "database",
+                    ".*[?&].*",
+                    "options that name a variable or a file",
+                    "specify the database in the" + " URL"));
 
     private SecretLeakingDriverOptions() {}
 

@@ -38,9 +38,8 @@ public final class MySqlCatalog {
         }
         return MySqlSessions.value(connection, "@@log_bin AND @@binlog_format = 'STATEMENT'")
                         .equals("1")
-                ? Optional.of(
-                        "the server uses statement-based logging, and so rejects writes at READ COMMITTED; set"
-                                + " binlog_format to ROW")
+                ? Optional.of("the server uses statement-based logging, and so rejects writes at READ COMMITTED; set"
+                        + " binlog_format to ROW")
                 : Optional.empty();
     }
 
@@ -92,7 +91,8 @@ public final class MySqlCatalog {
     }
 
     /**
-     * Returns the server's binary collation, under which strings that differ in case or in trailing spaces are different.
+     * Returns the server's binary collation, under which strings that differ in case or in trailing spaces are
+     * different.
      */
     public static String exactCollation(Connection connection) throws SQLException {
         return MySqlSessions.isMariaDb(connection) ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin";

@@ -41,8 +41,8 @@ final class PostgresTls {
     }
 
     /**
-     * Adds the fix if the server offers no TLS or can't be verified, which only the driver's text shows. Other
-     * errors mention SSL too, such as a rejection by {@code pg_hba.conf} or a connection lost during the handshake.
+     * Adds the fix if the server offers no TLS or can't be verified, which only the driver's text shows. Other errors
+     * mention SSL too, such as a rejection by {@code pg_hba.conf} or a connection lost during the handshake.
      */
     static SQLException explained(SQLException error) {
         String message = String.valueOf(error.getMessage());

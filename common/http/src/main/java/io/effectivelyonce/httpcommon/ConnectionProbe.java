@@ -92,7 +92,8 @@ public final class ConnectionProbe {
 
     private String reason(IOException e) {
         if (e instanceof SocketTimeoutException) {
-            return "there was no response within " + millis + " ms, so the server is slow or a firewall drops the connection";
+            return "there was no response within " + millis
+                    + " ms, so the server is slow or a firewall drops the connection";
         }
         return e instanceof ConnectException
                 ? "no server listens on this port"

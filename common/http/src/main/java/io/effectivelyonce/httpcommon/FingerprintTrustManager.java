@@ -12,8 +12,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts certificate chains that contain a certificate with a known fingerprint. That certificate is then the only
- * CA, and signatures, dates and the host name are checked as usual.
+ * Trusts certificate chains that contain a certificate with a known fingerprint. That certificate is then the only CA,
+ * and signatures, dates and the host name are checked as usual.
  */
 final class FingerprintTrustManager extends X509ExtendedTrustManager {
     private final byte[] sha256;

@@ -153,8 +153,8 @@ public final class HttpClientConfig {
     }
 
     /**
-     * Reads the configuration again if the server or the proxy has rejected a certificate, a key or a password since the
-     * last call. To be called by the task thread, because only that may request the configuration from Connect.
+     * Reads the configuration again if the server or the proxy has rejected a certificate, a key or a password since
+     * the last call. To be called by the task thread, because only that may request the configuration from Connect.
      */
     public void refreshIfRefused(Supplier<HttpSettings> configuration) {
         refresher.refreshIfRefused(() -> {

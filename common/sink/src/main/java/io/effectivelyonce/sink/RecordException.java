@@ -124,8 +124,8 @@ public final class RecordException extends ConnectException {
     }
 
     /**
-     * Returns whether the message of a dead letter says that its record may have been applied. A server's response
-     * that is quoted in the message is not searched.
+     * Returns whether the message of a dead letter says that its record may have been applied. A server's response that
+     * is quoted in the message is not searched.
      */
     public static boolean saysProbablyDelivered(String message) {
         return saysKeyIsKnown(message) || withoutDetail(message).contains(MAY_BE_PROCESSED);

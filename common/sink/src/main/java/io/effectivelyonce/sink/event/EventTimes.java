@@ -17,8 +17,8 @@ public final class EventTimes {
     private EventTimes() {}
 
     /**
-     * Reads a timestamp, a string with an offset, an integer of milliseconds, or seconds with decimal places. The result
-     * is empty for a value of another type.
+     * Reads a timestamp, a string with an offset, an integer of milliseconds, or seconds with decimal places. The
+     * result is empty for a value of another type.
      *
      * @throws DateTimeException if the text is no time
      * @throws ArithmeticException if the number is too large

@@ -6,8 +6,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Lets the CLI read and release the held records of one consumer name. Each change is committed at once. */
 public interface HeldRecords {
     /**
-     * Returns the records that block their key, with those of each key in their order. A record stops blocking its key as
-     * soon as its event ID has a claim. This method writes nothing.
+     * Returns the records that block their key, with those of each key in their order. A record stops blocking its key
+     * as soon as its event ID has a claim. This method writes nothing.
      */
     List<HeldRecord> open();
 

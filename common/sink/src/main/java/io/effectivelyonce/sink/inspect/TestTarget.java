@@ -16,9 +16,9 @@ public record TestTarget(
         String url, Optional<String> deliveryTableUrl, Optional<String> user, Optional<String> password) {
 
     /**
-     * Returns a copy of the options with this target's credentials. All options that say how to reach the real server are
-     * removed, because a proxy or a driver option could lead there whatever the URL is, and the real credentials must
-     * not be sent elsewhere.
+     * Returns a copy of the options with this target's credentials. All options that say how to reach the real server
+     * are removed, because a proxy or a driver option could lead there whatever the URL is, and the real credentials
+     * must not be sent elsewhere.
      *
      * @param connectionOptions matches the beginning of the names of the options to remove
      */

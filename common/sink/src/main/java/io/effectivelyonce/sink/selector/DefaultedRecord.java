@@ -60,8 +60,7 @@ public final class DefaultedRecord extends SinkRecord {
                 && struct.getWithoutDefault(time) != null) {
             throw new RecordException(
                     RecordException.Reaction.FAIL,
-                    "'" + time + "' may have been null, because TimestampConverter hides its schema's default: "
-                            + fix);
+                    "'" + time + "' may have been null, because TimestampConverter hides its schema's default: " + fix);
         }
     }
 

@@ -54,7 +54,8 @@ public final class ShadowedFieldCheck {
         throw new RecordException(
                 RecordException.Reaction.FAIL,
                 syntax.formatted(name) + " stands for " + meaning(name) + ", but the record's value has a field of"
-                        + " that name with a different value; write " + syntax.formatted("value." + name) + " for the field"
+                        + " that name with a different value; write " + syntax.formatted("value." + name)
+                        + " for the field"
                         + ownSpelling + ". The field changes what is written or sent, so first resolve any requests"
                         + " in doubt, and correct stored keys. To ignore the field instead, "
                         + Risk.SHADOWED_FIELDS.howToAccept());

@@ -40,8 +40,7 @@ public enum Harm {
             "the same record can get a different ID or key, so earlier events can be applied again, and updates and"
                     + " deletes can miss their rows or documents",
             Section.DECODING),
-    OTHER_DELETES(
-            "earlier deletes stay in their old form, so deleted data can reappear", Section.STORED),
+    OTHER_DELETES("earlier deletes stay in their old form, so deleted data can reappear", Section.STORED),
     OTHER_DATABASE(
             "unless you move the whole database, the sink's state stays behind, so earlier events can be applied"
                     + " again",

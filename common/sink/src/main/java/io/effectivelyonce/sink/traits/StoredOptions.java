@@ -261,7 +261,8 @@ public final class StoredOptions {
         String consumerOption = traits.idTable().orElseThrow().consumerOption();
         return "The connector " + first + " has read the topic " + topic + " under the consumer name "
                 + traits.text(consumerOption) + ", so each event would be applied by only one of the two. If this"
-                + " connector is an additional sink, give it its own " + consumerOption + ", under which it detects none"
+                + " connector is an additional sink, give it its own " + consumerOption
+                + ", under which it detects none"
                 + " of the events that it has applied so far. If it replaces " + first + ", or if " + first
                 + " was its copy and now has another consumer name, add";
     }

@@ -44,6 +44,7 @@ class ReusedOffsetDetectorTest {
     @Test
     void namesWhatElseTheRemedyForMovedKeyDrops() {
         assertThat(ReusedOffsetDetector.movedKey(Optional.empty()))
-                .hasMessageContainingAll("behavior.on.too.old=skip", "older than the stored event IDs", "recreated topic");
+                .hasMessageContainingAll(
+                        "behavior.on.too.old=skip", "older than the stored event IDs", "recreated topic");
     }
 }
