@@ -513,7 +513,7 @@ class ConfigValidatorTest {
     void typesWithoutCommasCauseAWarning() {
         Map<String, String> config = right();
         config.put("statements.one.when.in", "A|B");
-        assertThat(LogCapture.during(() -> validate(config))).contains("statements.one.when.in is compared");
+        assertThat(LogCapture.during(() -> validate(config))).contains("statements.one.when.in is matched literally");
     }
 
     @ParameterizedTest
