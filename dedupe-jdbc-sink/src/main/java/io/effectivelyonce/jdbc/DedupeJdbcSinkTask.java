@@ -60,8 +60,7 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
         RecordConverter<JdbcEvent> converter = new JdbcRecordConverter(config);
         List<OutcomeCheck<JdbcEvent>> checks = new ArrayList<>();
         boolean checksIds = config.claims().isPresent() && !config.eventId().isOfCoordinates();
-        Function<JdbcEvent, Optional<String>> checkedId =
-                event -> checksIds ? event.id().map(EventId::text) : Optional.empty();
+        Function<JdbcEvent, Optional<EventId>> checkedId = event -> checksIds ? event.id() : Optional.empty();
         if (checksIds) {
             checks.add(
                     ConflictCheck.ofIds(checkedId, (record, event) -> mode.fingerprint(record, event.change()), props));

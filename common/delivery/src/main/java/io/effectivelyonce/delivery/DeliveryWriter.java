@@ -14,6 +14,7 @@ import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.QueuedSinkWriter;
 import io.effectivelyonce.sink.event.ConflictCheck;
+import io.effectivelyonce.sink.event.EventId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,9 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
             return List.of();
         }
         return List.of(ConflictCheck.ofIds(
-                request -> Optional.of(request.eventId()).filter(id -> !id.isEmpty()),
+                request -> Optional.of(request.eventId())
+                        .filter(id -> !id.isEmpty())
+                        .map(EventId.OfText::new),
                 (record, request) -> request.fingerprint(),
                 props));
     }

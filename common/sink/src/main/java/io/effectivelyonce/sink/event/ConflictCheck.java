@@ -150,12 +150,12 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
      * @param written returns the {@link Fingerprint} of the values that the sink writes
      */
     public static <E> OutcomeCheck<E> ofIds(
-            Function<E, Optional<String>> id, ToLongBiFunction<SinkRecord, E> written, Map<String, String> props) {
+            Function<E, Optional<EventId>> id, ToLongBiFunction<SinkRecord, E> written, Map<String, String> props) {
         String typeFrom = RawOptions.text(props, EventFilter.FROM);
         return new ConflictCheck<E>(
                 Kind.ID,
                 (record, event) -> id.apply(event)
-                        .map(text -> new Write(Fingerprint.of(text), 0, () -> written.applyAsLong(record, event))),
+                        .map(known -> new Write(known.fingerprint(), 0, () -> written.applyAsLong(record, event))),
                 Optional.of(Selector.parse(typeFrom.isEmpty() ? "header." + EventContent.TYPE_HEADER : typeFrom)),
                 props);
     }
@@ -168,7 +168,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
      */
     public static <E> OutcomeCheck<E> ofVersions(
             BiFunction<SinkRecord, E, Optional<VersionedWrite>> writes,
-            Function<E, Optional<String>> checkedId,
+            Function<E, Optional<EventId>> checkedId,
             Map<String, String> props,
             TaskMetrics metrics) {
         ConflictCheck<E> check = new ConflictCheck<>(
@@ -176,7 +176,7 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
                 (record, event) -> writes.apply(record, event)
                         .map(write -> new Write(
                                 write.rowAndVersionHash(),
-                                checkedId.apply(event).map(Fingerprint::of).orElse(0L),
+                                checkedId.apply(event).map(EventId::fingerprint).orElse(0L),
                                 write.contents())),
                 Optional.empty(),
                 props);

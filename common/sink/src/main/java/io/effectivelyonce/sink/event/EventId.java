@@ -17,6 +17,11 @@ public sealed interface EventId extends Comparable<EventId> {
         return Optional.empty();
     }
 
+    /** Returns the {@link Fingerprint} of the ID. */
+    default long fingerprint() {
+        return Fingerprint.of(text());
+    }
+
     /** An ID that is stored as a UUID. Such IDs are ordered as unsigned 128-bit numbers. */
     record OfUuid(UUID uuid) implements EventId {
         @Override
@@ -27,6 +32,14 @@ public sealed interface EventId extends Comparable<EventId> {
         @Override
         public Optional<UUID> asUuid() {
             return Optional.of(uuid);
+        }
+
+        /** Hashes the bits, because a task needs this for every record, and printing a UUID takes much longer. */
+        @Override
+        public long fingerprint() {
+            long bits = Fingerprint.combine(
+                    Fingerprint.combine(1, uuid.getMostSignificantBits()), uuid.getLeastSignificantBits());
+            return Fingerprint.combine(bits, 0);
         }
 
         @Override

@@ -153,7 +153,8 @@ class ConflictCheckTest {
 
     @Test
     void ignoresWrittenPositionAndMetadata() {
-        check = ConflictCheck.ofIds(event -> Optional.of("id"), (record, event) -> record.kafkaOffset(), props);
+        check = ConflictCheck.ofIds(
+                event -> Optional.of(new EventId.OfText("id")), (record, event) -> record.kafkaOffset(), props);
         write("k", Map.of("total", 7, "__op", "c"), APPLIED);
 
         assertThat(write("k", Map.of("total", 7, "__op", "r"), DUPLICATE)).isEmpty();
@@ -220,7 +221,9 @@ class ConflictCheckTest {
 
     private void checkIds() {
         check = ConflictCheck.ofIds(
-                event -> Optional.of(key.toString()), (record, event) -> Fingerprint.of(record.value()), props);
+                event -> Optional.of(new EventId.OfText(key.toString())),
+                (record, event) -> Fingerprint.of(record.value()),
+                props);
     }
 
     private void checkVersions() {
@@ -228,7 +231,7 @@ class ConflictCheckTest {
         check = ConflictCheck.ofVersions(
                 (record, event) -> Optional.of(new VersionedWrite(
                         Fingerprint.of(record.key()), 1, () -> Fingerprint.of(metadata.removedFrom(record.value())))),
-                event -> Optional.ofNullable(checkedId),
+                event -> Optional.ofNullable(checkedId).map(EventId.OfText::new),
                 props,
                 TaskMetrics.detached());
     }

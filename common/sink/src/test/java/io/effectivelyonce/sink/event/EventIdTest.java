@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -33,6 +34,17 @@ class EventIdTest {
                 .isEqualTo(id);
         assertThat(EventIdType.UUID.parse("3f2504e04f8941d39a0c0305e82c3301")).isEqualTo(id);
         assertThat(id.text()).isEqualTo("3f2504e0-4f89-41d3-9a0c-0305e82c3301");
+    }
+
+    @Test
+    void uuidsThatDifferInOneBitHaveDifferentFingerprints() {
+        List<Long> fingerprints = IntStream.range(0, Long.SIZE)
+                .boxed()
+                .flatMap(bit -> Stream.of(new UUID(1L << bit, 0), new UUID(0, 1L << bit)))
+                .map(uuid -> new EventId.OfUuid(uuid).fingerprint())
+                .toList();
+
+        assertThat(fingerprints).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest
