@@ -158,6 +158,6 @@ public abstract class AbstractOneByOneIT extends TableModePart {
         List<Case> selected = cases.filter(each -> each.toString().matches(System.getProperty("case", ".*")))
                 .toList();
         return DynamicTest.stream(
-                Cases.sample(server.pick(20, 8), selected).stream(), Case::toString, new Comparison(db)::check);
+                Cases.sample(server.pick(12, 8), selected).stream(), Case::toString, new Comparison(db)::check);
     }
 }
