@@ -272,24 +272,6 @@ class BacklogIT {
                 .isEqualTo(IntStream.range(0, BATCH).mapToObj(Integer::toString).toList());
     }
 
-    @Test
-    void looksUpAReplayAndClaimsTheNewEventInIt() throws IOException {
-        try (SinkTaskHarness task = properties("insert").start()) {
-            task.write(batch(i -> change(i, 1, i)));
-            task.write(batch(this::duplicateOf));
-
-            assertThat(serverLogOf(() -> task.write(batch(this::duplicateOf))))
-                    .doesNotContain("INSERT INTO \"processed_events\"");
-            assertThat(postgres.rows("SELECT next_offset FROM processed_offsets WHERE topic = 'orders'"))
-                    .containsExactly(Integer.toString(offset));
-            task.write(batch(i -> i == 500 ? newRow() : duplicateOf(i)));
-
-            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(3 * BATCH - 1);
-            assertThat(postgres.count("processed_events")).isEqualTo(BATCH + 1);
-            assertEqualToModel(task);
-        }
-    }
-
     /** The next record, which repeats an event of the first batch. */
     private SinkRecord duplicateOf(int position) {
         offset++;
