@@ -30,7 +30,7 @@ record StatedDifferences(List<String> rows, List<Pattern> patterns) {
 
     void assertAre(List<String> differences) throws IOException {
         SoftAssertions softly = new SoftAssertions();
-        softly.assertThat(PageConfig.text(PAGE).lines().filter(line -> line.matches("\\| (?!value |---).*")))
+        softly.assertThat(PageConfig.text(PAGE).lines().filter(line -> line.matches("\\| (?!Value |---).*")))
                 .as("the rows of " + PAGE)
                 .containsExactlyElementsOf(rows);
         softly.assertThat(differences)
