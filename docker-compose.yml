@@ -18,7 +18,7 @@ x-password: &password ${POSTGRES_PASSWORD:-choose-one}
 
 services:
   kafka:
-    # not 4.3.0 to 4.4.0, see "A transaction that hangs" in docs/operating/troubleshooting.md
+    # not 4.3.0 to 4.4.0, see "Hanging transactions" in docs/operating/troubleshooting.md
     image: apache/kafka:4.2.2
     environment:
       KAFKA_NODE_ID: "1"

@@ -15,7 +15,7 @@ class SourceReferencePageTest {
             # Options of outbox-source
 
             Set `connector.class` to `CLASS`. The connector runs one task, whatever `tasks.max` says.
-            [The guide](../guides/outbox-polling.md) has a complete configuration, and [the rules](outbox-rules.md#outbox-source) cover rare cases.
+            [The guide](../guides/outbox-polling.md) has a complete configuration, and [the behaviour reference](outbox-rules.md#outbox-source) has the details.
             You can create [the source's own tables](tables.md) in a migration.
             The option `connection.NAME` sets the JDBC driver's property NAME.
 

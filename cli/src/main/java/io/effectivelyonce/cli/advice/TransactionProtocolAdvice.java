@@ -27,7 +27,7 @@ public final class TransactionProtocolAdvice {
     private static final int SAFE_PROTOCOL = 2;
     private static final String RISK =
             "the source uses Kafka 3's transaction protocol, under which a late commit can lose events";
-    private static final String PAGE = "docs/reference/deployment.md#the-limits-of-transactions";
+    private static final String PAGE = "docs/reference/deployment.md#transaction-limitations";
 
     private final Cluster cluster;
 

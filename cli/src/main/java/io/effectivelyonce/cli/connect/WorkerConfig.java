@@ -171,7 +171,7 @@ public final class WorkerConfig {
         }
         return (hasFile ? "" : "specify --worker-config, and ")
                 + "export all variables that the worker has, or run this where its files are, or see"
-                + " docs/operating/cli.md#use-your-own-login for another way. A provider"
+                + " docs/operating/cli.md#use-your-own-credentials for another way. A provider"
                 + " misses the first entry of a file with a byte order mark";
     }
 

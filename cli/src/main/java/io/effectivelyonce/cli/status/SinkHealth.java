@@ -248,7 +248,7 @@ record SinkHealth(
                     + " transaction outlasts that, run kafka-transactions.sh"
                     + " --bootstrap-server $KAFKA find-hanging --topic "
                     + PrintedCommand.quoted(hanging.heldBack().partition().topic())
-                    + ". Aborting what it lists can lose confirmed events: first read \"A transaction that hangs\""
+                    + ". Aborting what it lists can lose confirmed events: first read \"Hanging transactions\""
                     + " on the manual's page Troubleshooting";
             return new Health(Health.State.STUCK, why, fix, hanging.since());
         });

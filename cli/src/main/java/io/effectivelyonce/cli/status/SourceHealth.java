@@ -126,11 +126,12 @@ final class SourceHealth {
             return Optional.empty();
         } catch (SQLException e) {
             String reason = SourceDatabase.classify(e, connector, worker).getMessage();
-            return Optional.of(new Health(
-                    Health.State.CANNOT_KNOW,
-                    CHECKS_THAT_NEED_LOGIN + " could not be checked: " + reason,
-                    "give the CLI the jars of the login plugin and the worker's identity, as in"
-                            + " docs/reference/deployment.md#cloud-logins. If it has both, check the database"));
+            return Optional.of(
+                    new Health(
+                            Health.State.CANNOT_KNOW,
+                            CHECKS_THAT_NEED_LOGIN + " could not be checked: " + reason,
+                            "give the CLI the jars of the login plugin and the worker's identity, as in"
+                                    + " docs/reference/deployment.md#cloud-authentication. If it has both, check the database"));
         }
     }
 

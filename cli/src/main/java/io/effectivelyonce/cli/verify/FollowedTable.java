@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 record FollowedTable(
         Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {
     static final String REPAIR_PAGE = MessageParts.REPAIR_OF_COPY;
-    static final String MYSQL_PAGE = "docs/guides/change-data-capture.md#copies-from-or-to-mysql";
+    static final String MYSQL_PAGE = "docs/guides/change-data-capture.md#replicate-from-or-to-mysql";
 
     private static final String UNWRAP = "ExtractNewRecordState";
     /** Matches the options with which Debezium publishes other rows or topics than the table has. */

@@ -18,7 +18,7 @@ class JdbcReferencePageTest {
             # Options of dedupe-jdbc-sink
 
             Set `connector.class` to `CLASS`.
-            The guides to [statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-tables.md) have complete configurations, and [the rules](jdbc-rules.md) cover rare cases.
+            The guides to [statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-tables.md) have complete configurations, and [the behaviour reference](jdbc-rules.md) has the details.
             You can create [the sink's own tables](tables.md) in a migration.
 
             The option `connection.NAME` sets the JDBC driver's property NAME.

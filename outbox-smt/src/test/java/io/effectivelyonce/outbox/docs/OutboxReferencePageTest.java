@@ -14,7 +14,7 @@ class OutboxReferencePageTest {
             # Options of outbox-smt
 
             Set `transforms.NAME.type` to `%s`, and give each option the prefix `transforms.NAME.`.
-            The guides to an outbox [with Debezium](../guides/outbox-debezium.md) and [by polling](../guides/outbox-polling.md) have complete configurations, and [the rules](outbox-rules.md) cover rare cases.
+            The guides to an outbox [with Debezium](../guides/outbox-debezium.md) and [by polling](../guides/outbox-polling.md) have complete configurations, and [the behaviour reference](outbox-rules.md) has the details.
 
             Most options are those of Debezium's EventRouter, with [a few differences](../guides/migrating.md#from-debeziums-eventrouter).
             """.formatted(OutboxEventRouter.class.getName());

@@ -9,11 +9,11 @@ public enum Section {
     VERSION("docs/guides/changes.md#change-the-version"),
     TABLE("docs/guides/changes.md#rename-a-column-or-a-table"),
     INDEX("docs/guides/changes.md#change-an-index"),
-    STORED("docs/guides/changes.md#change-the-key-the-server-or-the-queue"),
+    STORED("docs/guides/changes.md#change-the-key-the-server-or-the-dlq"),
     TOPICS("docs/guides/changes.md#add-or-remove-a-topic"),
     GROUP("docs/reference/rest-api.md#change-the-consumer-group"),
     NAME("docs/guides/changes.md#rename-a-connector"),
-    UNKNOWN("docs/runbook/dead-letters.md#resolve-unknown-mails-and-requests-in-doubt"),
+    UNKNOWN("docs/runbook/dead-letters.md#resolve-emails-and-requests-in-doubt"),
     KAFKA_CLUSTER("docs/runbook/another-cluster.md"),
     MIGRATION("docs/guides/migrating.md");
 

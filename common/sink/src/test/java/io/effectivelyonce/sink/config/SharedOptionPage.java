@@ -23,7 +23,7 @@ public final class SharedOptionPage extends OptionFile {
             These options have the same meaning in every plugin that links to them. Each plugin's page shows when they are required.
             In the TLS options, `PREFIX` is `https` for the HTTP sink, `elastic.https` for the Elasticsearch sink, and `smtp` for the SMTP sink.
 
-            An *invalid* record goes to the [dead letter queue](../operating/production-checklist.md#dead-letter-queues) (DLQ). Without a DLQ, it fails the task. Supply passwords through [config providers](deployment.md#secrets).
+            An *invalid* record goes to the [dead letter queue](../operating/go-live.md#2-deploy) (DLQ). Without a DLQ, it fails the task. Supply passwords through [config providers](deployment.md#secrets).
 
             ## Connect options
 

@@ -31,7 +31,7 @@ public abstract class AbstractGeneratedIdsIT extends SuitePart {
                 + " CREATE TABLE invoice_lines (id serial, invoice_id bigint, sku varchar(9))");
         JdbcSinkProperties sink =
                 server.rows().set("batch.size", Integer.toString(batchSize)).set("linger.ms", "2000");
-        ManualPage.blocks("guides/jdbc-statements.md", "Use a generated id in the next statement", "properties")
+        ManualPage.blocks("guides/jdbc-statements.md", "Use a generated ID in the next statement", "properties")
                 .get(0)
                 .lines()
                 .map(line -> line.split("=", 2))

@@ -25,7 +25,7 @@ class OrderConfirmationTest {
     @Test
     void onlyAPlacedOrderGetsTheMailOnThePage() throws IOException {
         List<String> blocks =
-                new ArrayList<>(ManualPage.blocks("guides/http.md", "An HTML e-mail with order lines", "json"));
+                new ArrayList<>(ManualPage.blocks("guides/http.md", "An HTML email with order lines", "json"));
         blocks.addAll(ManualPage.blocks("guides/templates.md", "A template with order lines", "json|html"));
         Map<String, String> options = new HashMap<>(Map.of("template.html", blocks.get(1)));
         JsonObjects.object("{" + blocks.get(0) + "}").forEach((key, value) -> options.put(key, (String) value));

@@ -22,7 +22,11 @@ class AddedKeyIT extends AbstractCommandIT {
             deploy();
             awaitOffset(1);
 
-            preview(HEADER).prints("changed: idempotency.key.header from nothing", HARM, "#resolve-unknown-mails");
+            preview(HEADER)
+                    .prints(
+                            "changed: idempotency.key.header from nothing",
+                            HARM,
+                            "#resolve-emails-and-requests-in-doubt");
             preview("idempotency.key.body.field=key").prints(HARM);
             preview(SECRET, "behavior.on.unknown=").prints("changed: webhook.secrets: ", HARM);
             preview(SECRET).exits(0).hides("changed:");

@@ -135,7 +135,7 @@ class ApicurioRegistryIT {
                         "insert into " + table
                                 + " values (1, 12.50, '2026-03-04', 'paid'), (2, 1, null, 'paid'), (3, 3, null, null)");
         Map<String, String> source =
-                AvroPage.with("Copy tables in Avro", checkout.config("source-tables"), registry.url());
+                AvroPage.with("Replicate tables in Avro", checkout.config("source-tables"), registry.url());
         source.putAll(Map.of(
                 "topic.prefix",
                 "registered",
@@ -146,7 +146,7 @@ class ApicurioRegistryIT {
                 "table.include.list",
                 "public." + table));
         Map<String, String> sink = AvroPage.with(
-                "Copy tables in Avro", Checkout.creatingTables(checkout.config("sink-tables")), registry.url());
+                "Replicate tables in Avro", Checkout.creatingTables(checkout.config("sink-tables")), registry.url());
         sink.putAll(Map.of("topics", "registered.public." + table, "table.name.format", table));
         sink.put("accept.risks", "replaced-nulls");
         pipeline.rest().put(table + "-source", source);

@@ -28,7 +28,7 @@ final class ChangesGuide {
     static final String PAGE = "guides/changes.md";
     private static final String EXAMPLE = "../examples/bakery/README.md";
 
-    private static final String JOB = "operating/cli.md#Stop a deployment at harmful edits";
+    private static final String JOB = "operating/cli.md#Block harmful edits in a deployment";
     private static final String ORDERS = " from outbox where aggregatetype = 'orders' and event_type = 'OrderPaid'";
     private static final String ORDER_IDS = "select payload->>'orderId'" + ORDERS;
     private static final String LATEST_ORDERS =
@@ -215,7 +215,7 @@ final class ChangesGuide {
     private void sendMailAgain() throws IOException, SQLException {
         String id = bakery.query("select id from outbox where payload->>'orderId' = 'p-1'")
                 .get(0);
-        bakery.run(PageConfig.blocks("runbook/replay.md#Send a mail again", "sql")
+        bakery.run(PageConfig.blocks("runbook/replay.md#Resend an email", "sql")
                 .get(0)
                 .replace("confirmations", "mails")
                 .replace("EVENT_ID", id));
@@ -271,7 +271,7 @@ final class ChangesGuide {
     }
 
     private void skipWaitingEvents() throws IOException, SQLException {
-        String section = "runbook/dead-letters.md#Skip many events that still wait";
+        String section = "runbook/dead-letters.md#Skip a backlog of events";
         List<String> steps = PageConfig.blocks(section, "shell").stream()
                 .map(block -> block.replaceAll("psql \\w+", "psql bakery")
                         .replace("sink-business", "bakery-invoices")

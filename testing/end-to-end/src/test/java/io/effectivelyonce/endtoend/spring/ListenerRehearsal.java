@@ -94,7 +94,7 @@ record ListenerRehearsal(PageShell shell, Database copy, int records) {
     }
 
     void passRetention() throws IOException {
-        String options = PageConfig.blocks("reference/ids-and-versions.md#Set a retention", "json")
+        String options = PageConfig.blocks("reference/ids-and-versions.md#Set a retention period", "json")
                 .get(0);
         shell.paste("jq '.config += {" + options + "}' inventory.json > kept.json");
 

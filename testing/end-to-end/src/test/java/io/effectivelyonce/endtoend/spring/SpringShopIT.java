@@ -320,7 +320,7 @@ class SpringShopIT {
     }
 
     private void keepClaimsForThirtyDays() throws Exception {
-        Map<String, String> config = configWith("inventory", "reference/ids-and-versions.md#Set a retention");
+        Map<String, String> config = configWith("inventory", "reference/ids-and-versions.md#Set a retention period");
         String advice = worker.rest()
                 .validate(config.get("connector.class"), config)
                 .get("dedupe.table.name")
@@ -330,7 +330,8 @@ class SpringShopIT {
     }
 
     private void redriveMailAfterOutage() throws Exception {
-        worker.rest().put("notification", configWith("notification", "reference/retries.md#Count attempts"));
+        worker.rest()
+                .put("notification", configWith("notification", "reference/retries.md#Limit the number of attempts"));
         mailpit.stop();
         orders.place(1);
         topic("dead-letters.notification").records(2);
