@@ -30,7 +30,8 @@ class ClassesOnPagesTest {
     private static final Pattern NAME = Pattern.compile("`([A-Z][A-Z0-9]*[a-z]\\w*)(?:\\.(\\w+))?(?:\\(\\))?`");
 
     /** These classes belong to Kafka or to the JDK. */
-    private static final Set<String> LIBRARY_CLASSES = Set.of("MockConsumer", "SQLException", "WorkerSinkTask");
+    private static final Set<String> LIBRARY_CLASSES =
+            Set.of("JsonConverter", "MockConsumer", "SQLException", "WorkerSinkTask");
 
     /** Holds the source code of each top-level class by its simple name. Classes with the same name share an entry. */
     private static final Map<String, String> SOURCES = new HashMap<>();
