@@ -38,6 +38,26 @@ public record PostgresType(String name, char decimalSeparator) implements Column
     private static final Set<String> NUMBERS =
             Set.of("int2", "int4", "int8", "numeric", "float4", "float8", "oid", "money");
 
+    /** The common built-in types. None of them is a domain, so their base types need no query. */
+    private static final Set<String> BUILT_IN = Set.of(
+            "bool",
+            "int2",
+            "int4",
+            "int8",
+            "numeric",
+            "float4",
+            "float8",
+            "text",
+            "varchar",
+            "bpchar",
+            "bytea",
+            "uuid",
+            "json",
+            "jsonb",
+            "date",
+            "timestamp",
+            "timestamptz");
+
     /**
      * Selects the position, from 1, and the base type's name for each of the given types; for an array, the array type
      * of the elements' base type. Both recursions follow domains ({@code typtype = 'd'}) down to their base.
@@ -85,6 +105,9 @@ public record PostgresType(String name, char decimalSeparator) implements Column
     public static List<PostgresType> named(Connection connection, List<String> driversNames) throws SQLException {
         List<PostgresType> types =
                 new ArrayList<>(driversNames.stream().map(PostgresType::named).toList());
+        if (BUILT_IN.containsAll(driversNames)) {
+            return types;
+        }
         Object names = Catalog.array(
                 connection, driversNames.stream().map(PostgresType::quoted).toList());
         Sql.forEach(
