@@ -110,9 +110,9 @@ public final class ResumeAtSlotSnapshotter implements Snapshotter, BeanRegistryA
 
     private static DebeziumException unsupported(Throwable cause) {
         return new DebeziumException(
-                "snapshot.mode.custom.name=resume_at_slot doesn't fit the classes of this connector (" + cause + ")."
-                        + " It is tested with Debezium's PostgreSQL connector 3.6.0 and 3.8.0: install one of those,"
-                        + " or see docs/guides/outbox-debezium.md#choose-how-to-survive-a-failover",
+                "snapshot.mode.custom.name=resume_at_slot is incompatible with the classes of this" + " connector ("
+                        + cause + "). It is tested with Debezium's PostgreSQL connector 3.6.0 and 3.8.0: install one of"
+                        + " those, or see docs/guides/outbox-debezium.md#choose-how-to-survive-a-failover",
                 cause);
     }
 }

@@ -52,7 +52,7 @@ class OldDebeziumTest {
         assertThat(method(mode, "name").invoke(mode)).isEqualTo("resume_at_slot");
         assertThatThrownBy(() -> method(mode, "configure").invoke(mode, Map.of()))
                 .cause()
-                .hasMessageContainingAll("doesn't fit", missing);
+                .hasMessageContainingAll("is incompatible", missing);
     }
 
     private static Object create(Class<?> service, ClassLoader folder) throws ReflectiveOperationException {

@@ -79,15 +79,15 @@ final class ClusterValidator {
         if (response.status() == 401) {
             return Map.of(
                     connection.credentialsKey(),
-                    response.node() + " refuses the credentials, or requires them and none are set");
+                    response.node() + " rejects the credentials, or requires them and none are set");
         }
         if (response.status() == 407) {
-            return Map.of("proxy.username", "the proxy refuses the credentials, or requires them and none are set");
+            return Map.of("proxy.username", "the proxy rejects the credentials, or requires them and none are set");
         }
         if (response.refusesCertificate()) {
             return Map.of(
                     "elastic.https.ssl.keystore.location",
-                    response.node() + " refuses the client certificate, or requires one and none is set");
+                    response.node() + " rejects the client certificate, or requires one and none is set");
         }
         if (isOtherServer(response)) {
             return Map.of(
@@ -100,7 +100,7 @@ final class ClusterValidator {
             return Map.of(
                     ConnectionOptions.URL,
                     response.node() + " is Elasticsearch " + outdated.get()
-                            + ", which doesn't understand the requests of this connector; upgrade it to 7.17 or newer");
+                            + ", which this connector doesn't support; upgrade it to 7.17 or newer");
         }
         return targets(transport, topics);
     }

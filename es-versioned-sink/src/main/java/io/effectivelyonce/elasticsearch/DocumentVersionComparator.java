@@ -290,7 +290,7 @@ final class DocumentVersionComparator {
             if (writesOnce) {
                 return new Evidence(
                         Finding.UNPROTECTED,
-                        index + " can't look up a document by its id, and doesn't detect duplicates across a rollover");
+                        index + " can't look up a document by its ID, and doesn't detect duplicates across a rollover");
             }
             if (!"index_not_found_exception".equals(error.get("type"))) {
                 throw new ConnectException("index " + index + " can't be read (" + error.get("type")

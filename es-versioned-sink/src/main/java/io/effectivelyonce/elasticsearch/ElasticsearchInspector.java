@@ -247,7 +247,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
             throw new SearchCluster.RefusedException(
                     path,
                     response.status(),
-                    response.node() + " refuses " + method + " " + path + " (" + response + "): "
+                    response.node() + " rejects " + method + " " + path + " (" + response + "): "
                             + (response.status() == 429 && response.reason().isEmpty()
                                     ? "the server throttles requests; run the command again later"
                                     : response.reason()));

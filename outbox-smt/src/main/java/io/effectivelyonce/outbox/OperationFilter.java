@@ -51,7 +51,7 @@ record OperationFilter(OnUpdate update, OnSnapshot snapshot, OnDelete delete, On
     private void logDroppedUpdate(ChangeEvent change, OutboxColumns names) {
         RowReference row = OutboxRow.reference(change, names);
         String message =
-                "Dropped an update of the outbox row with event id {} in table {}; outbox rows are written once";
+                "Dropped an update of the outbox row with event ID {} in table {}; outbox rows are" + " written once";
         if (update == OnUpdate.ERROR) {
             LOGGER.error(message, row.printedId(), row.table());
         } else {

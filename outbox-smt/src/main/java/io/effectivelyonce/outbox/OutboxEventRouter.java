@@ -157,8 +157,8 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
                 row != null && row.schema().type() == Schema.Type.STRUCT && names.areInExceptRoute(row.schema());
         if (outbox) {
             LOGGER.warn(
-                    "Table {} has the columns of an outbox, but the transform's {} doesn't name"
-                            + " it. Add it there, unless another transform turns its rows into events.",
+                    "Table {} has the columns of an outbox, but the transform's {} doesn't match it. Add it"
+                            + " there, unless another transform turns its rows into events.",
                     table,
                     OutboxOptions.TABLES);
         }

@@ -65,7 +65,7 @@ final class PayloadConverter {
      */
     private void warnOnce(OutboxRow row, String why) {
         RowReference reference = row.reference();
-        String message = "Payload of the outbox row with event id {} in table {} was not expanded: {}";
+        String message = "Payload of the outbox row with event ID {} in table {} was not expanded: {}";
         if (warned) {
             LOGGER.debug(message, reference.printedId(), reference.table(), PrintableText.of(why));
         } else {

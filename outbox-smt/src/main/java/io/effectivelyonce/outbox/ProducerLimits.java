@@ -17,15 +17,13 @@ import org.slf4j.LoggerFactory;
  */
 final class ProducerLimits {
     private static final String LARGE_EVENT =
-            "The event of the outbox row with event id {} in table {} has about {} bytes. An event that exceeds"
-                    + " max.request.size of the producer or max.message.bytes of the topic stops the connector; "
-                    + OutboxOptions.MAX_BYTES
-                    + " would make the row invalid instead";
+            "The event of the outbox row with event ID {} in table {} has about {} bytes. An event"
+                    + " that exceeds max.request.size of the producer or max.message.bytes of the topic fails"
+                    + " the task; " + OutboxOptions.MAX_BYTES + " would make the row invalid instead";
     private static final String HIGHER_PARTITION =
-            "First event for partition {} of topic {}, from the outbox row with event id {} in table {}. If the topic"
-                    + " has fewer partitions, the producer waits and blocks all later events: set "
-                    + OutboxOptions.PARTITION_COUNT
-                    + " to their number";
+            "First event for partition {} of topic {}, from the outbox row with event ID {} in table"
+                    + " {}. If the topic has fewer partitions, the producer waits and blocks all later events: set "
+                    + OutboxOptions.PARTITION_COUNT + " to their number";
 
     /** Three quarters of the producer's default limit, because the converter adds quotation marks and schemas. */
     static final long LARGE = 768 * 1024;

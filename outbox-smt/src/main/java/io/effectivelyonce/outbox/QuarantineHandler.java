@@ -111,8 +111,8 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
             return used;
         }
         LOGGER.error(
-                "The record of event id {} in {} lacks the columns {}, which could make it too large. Copy them from"
-                        + " table {} before the row is deleted. A record can grow to half of {}.",
+                "The record of event ID {} in {} lacks the columns {}, which could make it too large."
+                        + " Copy them from table {} before the row is deleted. A record can grow to half of {}.",
                 PrintableText.of(error.eventId()),
                 topic,
                 omitted,

@@ -57,7 +57,7 @@ class InvalidRowHandlerTest {
     void aFatalUpdateStopsTheTaskWhateverThePolicyForInvalidRows() {
         for (String key : new String[] {"table.op.invalid.behavior", "debezium.op.invalid.behavior"}) {
             assertFault(DebeziumRecords.row().op("u"), key, "fatal", "behavior.on.invalid.row", "drop")
-                    .withMessageContaining("event id " + DebeziumRecords.ID)
+                    .withMessageContaining("event ID " + DebeziumRecords.ID)
                     .withMessageContaining("table.op.invalid.behavior")
                     .withMessageContaining("an update");
         }
@@ -70,7 +70,7 @@ class InvalidRowHandlerTest {
         assertFault(DebeziumRecords.row().op("r"), "behavior.on.snapshot", "fail")
                 .withMessageContaining("behavior.on.snapshot");
         assertFault(DebeziumRecords.row().op("d"), "behavior.on.delete", "fail")
-                .withMessageContaining("event id " + DebeziumRecords.ID)
+                .withMessageContaining("event ID " + DebeziumRecords.ID)
                 .withMessageContaining("behavior.on.delete");
         assertThat(route(DebeziumRecords.row().op("t"), "behavior.on.truncate", "drop"))
                 .isNull();

@@ -133,9 +133,9 @@ final class BatchUpdater {
     private void warnOfChanged(Outbox outbox, int rows) {
         if (changedRowsWarning.isDue(/* newReason= */ "")) {
             LOG.warn(
-                    "{} published rows of {} were changed or deleted before the task could set them as"
-                            + " published. The rows that are still pending are published again. That is expected after a"
-                            + " failover or a change of the primary key. If this happens repeatedly, stop the other"
+                    "{} published rows of {} were changed or deleted before the task could mark them as"
+                            + " published. The rows that are still pending are published again. That is expected after"
+                            + " a failover or a change of the primary key. If this happens repeatedly, stop the other"
                             + " relay that reads the table, or the application that changes pending rows.",
                     rows,
                     outbox.table().name());

@@ -117,7 +117,7 @@ final class OutboxPoller {
             Duration took = Duration.ofNanos(System.nanoTime() - began);
             metrics.polled(confirmed.size(), poll, took);
             if (LOG.isDebugEnabled() && confirmed.size() + poll.batch().size() > 0) {
-                LOG.debug("Poll set {} as published and read {} in {} ms", confirmed, poll.batch(), took.toMillis());
+                LOG.debug("Poll marked {} as published and read {} in {} ms", confirmed, poll.batch(), took.toMillis());
             }
             dueAt = poll.full()
                     ? began
@@ -167,12 +167,11 @@ final class OutboxPoller {
 
     private void checkSize(Row first) {
         if (first.values().isEmpty()) {
-            throw new ConnectException(
-                    "The row with key " + first.printedKey() + " in table " + config.table() + " has "
-                            + first.bytes() + " bytes, more than " + SourceOptions.BATCH_BYTES
-                            + ", and stays unpublished. Raise that option,"
-                            + " producer.override.max.request.size and the topic's max.message.bytes, or shorten the row,"
-                            + " or set it as published if its event must never be sent; then restart the task");
+            throw new ConnectException("The row with key " + first.printedKey() + " in table " + config.table()
+                    + " has " + first.bytes() + " bytes, more than " + SourceOptions.BATCH_BYTES
+                    + ", and stays unpublished. Raise that option, producer.override.max.request.size and the"
+                    + " topic's max.message.bytes, or shorten the row, or mark it as published if its event"
+                    + " must never be sent; then restart the task");
         }
     }
 
@@ -200,7 +199,7 @@ final class OutboxPoller {
                 && failure.reason() != FailureCause.RECORD_OR_TABLE) {
             return hints.of(failure);
         }
-        return "a constraint, a trigger or the partitions of the table refuse "
+        return "a constraint, a trigger or the partitions of the table reject "
                 + (config.deletesAtOnce() ? "the deletion" : "the update") + " of a published row"
                 + (config.condition().isPresent() ? ", or " + SourceOptions.CONDITION + " fails for a row" : "")
                 + ". The server's log has the details. Change the table or "
@@ -225,12 +224,12 @@ final class OutboxPoller {
         try {
             if (session != null && last.size() > 0) {
                 session().finish(last);
-                LOG.debug("Set as published what Kafka has confirmed of the last {}", last);
+                LOG.debug("Marked as published what Kafka has confirmed of the last {}", last);
             }
         } catch (SQLException e) {
             LOG.warn(
-                    "{}; the next task sets the batch as published or publishes it again",
-                    SqlStateClassifier.ofStatement(config.connection().kind(), "Setting the last batch as published", e)
+                    "{}; the next task marks the batch as published or publishes it again",
+                    SqlStateClassifier.ofStatement(config.connection().kind(), "Marking the last batch as published", e)
                             .getMessage());
         } catch (ConnectException e) {
             LOG.warn("The last batch stays pending: {}", e.getMessage());

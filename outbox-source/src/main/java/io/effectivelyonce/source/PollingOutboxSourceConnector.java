@@ -63,7 +63,7 @@ public final class PollingOutboxSourceConnector extends SourceConnector {
     private void restartTask(String request) {
         Map<String, String> changed = new HashMap<>(taskConfig);
         if (!request.equals(changed.put(SourceOptions.RESTART, request))) {
-            LOG.info("Restarting the task, so that its producer registers its transactional id again");
+            LOG.info("Restarting the task, so that its producer registers its transactional ID again");
             taskConfig = changed;
             context.requestTaskReconfiguration();
         }

@@ -118,8 +118,9 @@ public final class PollingOutboxSourceTask extends SourceTask {
 
     private boolean awaitConfirmed() throws InterruptedException {
         if (batch.isUnacknowledged()) {
-            throw new ConnectException("Kafka gave the records no offsets, so it may not have them, and their rows stay"
-                    + " pending. The worker has producer.acks=0; set producer.override.acks=all on this connector");
+            throw new ConnectException(
+                    "Kafka returned no offsets for the records, so it may not have them, and their rows stay"
+                            + " pending. The worker has producer.acks=0; set producer.override.acks=all on this connector");
         }
         if (transactionEnded) {
             requireWholeTransaction();
@@ -226,8 +227,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
         }
         warnOfUnconfirmed();
         if (!batch.isConfirmed() && silence.mayExplainFailure() && poller.requestRestart()) {
-            LOG.info("If the task has failed, the connector restarts it once, in case the cause is only that the"
-                    + " producer's transactional id has expired.");
+            LOG.info("If the task has failed, the connector restarts it once, in case the cause is only that"
+                    + " the producer's transactional ID has expired.");
         }
         poller.stop(batch);
     }

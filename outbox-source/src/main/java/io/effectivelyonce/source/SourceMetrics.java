@@ -15,16 +15,16 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SourceMetrics {
     private static final Metric AGE = Metric.of(
             "oldest-unpublished-age-ms",
-            "How long the first due row has waited. Without a column that tells, it is the time since the task last saw"
-                    + " the end of the table.");
+            "How long the first due row has waited. Without a suitable timestamp column, it is the"
+                    + " time since the task last saw the end of the table.");
     private static final Metric PUBLISHED = Metric.of(
             "rows-published-total",
-            "Rows that were set as published or deleted, including those that a transform dropped.");
+            "Rows that were marked as published or deleted, including those that a transform dropped.");
     private static final Metric DURATION = Metric.of(
             "poll-duration-ms",
             "How long the last poll took in the database. Long transactions and a missing index raise it.");
 
-    private static final Metric PENDING_BYTES = Metric.of("pending-bytes", "Memory that the current batch takes.");
+    private static final Metric PENDING_BYTES = Metric.of("pending-bytes", "Memory used by the current batch.");
 
     static final List<Metric> METRICS =
             List.of(AGE, PUBLISHED, DURATION, PENDING_BYTES, WaitingMetrics.WAITING, WaitingMetrics.SINCE);

@@ -53,9 +53,9 @@ final class TaskRestarter {
                     && SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "connecting", databaseError)
                             .refusesLogin()) {
                 // unlike a task, a connector can't read its configuration again
-                LOG.warn(
-                        "The database refuses the connector's own login, so the connector can't restart its task if the"
-                                + " transactional id of the idle producer expires. If the password has changed, restart the connector.");
+                LOG.warn("The database rejects the connector's own credentials, so the connector can't restart"
+                        + " its task if the transactional ID of the idle producer expires. If the password has"
+                        + " changed, restart the connector.");
                 TimeUnit.MINUTES.sleep(MINUTES_AFTER_FAILED_LOGIN);
             }
             // the task reports what is wrong with the database

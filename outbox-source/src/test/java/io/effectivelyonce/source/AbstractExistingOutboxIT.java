@@ -354,7 +354,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         String[] expected = {
             "3 rows of ",
             "outbox_event will be published now, and then deleted",
-            "Column status looks like a status, but rows are published and deleted whatever it says",
+            "Column status looks like a status, but rows are published and deleted regardless of its value",
             "Column attempts may show that your relay has given up on a row",
             "Set due.column=available_at",
             "Column sent_at looks like a published column"
@@ -490,15 +490,15 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         String[] options = follow("out of order", "transforms.outbox.type", ROUTER);
         assertThat(options).endsWith("order.column", "id");
 
-        assertThat(tableProblem(options)).contains("given out again");
+        assertThat(tableProblem(options)).contains("are reused");
         assertThat(problems(with(options, "transforms.outbox.table.field.event.id", "id"))
                         .toString())
-                .doesNotContain("given out again");
+                .doesNotContain("are reused");
 
-        options = follow("given out again", options);
+        options = follow("are reused", options);
         run("insert into outbox_event (payload) values ('c')");
 
-        assertThat(notes(options)).noneMatch(note -> note.contains("given out again") || note.contains("out of order"));
+        assertThat(notes(options)).noneMatch(note -> note.contains("are reused") || note.contains("out of order"));
         try (SourceHarness source = start(options).labelledBy("payload")) {
             List<SourceRecord> records = source.poll();
             assertThat(source.confirm(records)).containsExactly("b", "c");
@@ -863,7 +863,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         run("""
                 create table outbox_event (id {serial} primary key, aggregateid text, aggregatetype text, payload text, published_at {time});
                 insert into outbox_event (payload, published_at) values ('a', now()), ('b', null), ('c', null)""");
-        followOnALiveTable(adviceOn("given out again", "order.column", "id", "transforms.outbox.type", ROUTER));
+        followOnALiveTable(adviceOn("are reused", "order.column", "id", "transforms.outbox.type", ROUTER));
         assertThat(database.count("outbox_event where published_at is null and event_id is null"))
                 .isZero();
 

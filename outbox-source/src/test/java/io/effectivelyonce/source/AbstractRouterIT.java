@@ -97,9 +97,9 @@ abstract class AbstractRouterIT extends SourceFixture {
             transforms=rename,outbox .table.field.event.version=version | table.field.event.version  | no column version
             .table.field.event.payload=bytes                           | value.converter             | olumn bytes
             .table.field.event.payload=bytes transforms=outbox,rename published.retention.ms=0 | value.converter | olumn bytes
-            .table.field.event.payload=bytes value.converter=          | names no value.converter    | olumn bytes
+            .table.field.event.payload=bytes value.converter=          | specifies no value.converter    | olumn bytes
             .table.fields.additional.placement=bytes:header            | header.converter is String  | olumn bytes
-            transforms=rename value.converter=                         | names no value.converter    | whole change events
+            transforms=rename value.converter=                         | specifies no value.converter    | whole change events
             .route.by.field=number                                     | route.by.field              | number is not text
             """)
     void stopsBeforeLosingEvents(String options, String option, String found) {
@@ -113,7 +113,7 @@ abstract class AbstractRouterIT extends SourceFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             .table.expand.json.payload=true                            | value.converter is StringConverter
-            .debezium.expand.json.payload=TRUE value.converter=        | names no value.converter
+            .debezium.expand.json.payload=TRUE value.converter=        | specifies no value.converter
             .table.expand.json.payload=true transforms=own,outbox,cast | value.converter is StringConverter
             .table.fields.additional.placement=type:envelope           | value.converter is StringConverter
             """)

@@ -96,7 +96,7 @@ abstract class AbstractSourceDiagnosticsIT extends SourceFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             table.name           | missing  | no such table
-            order.column         | seq      | name one of id, aggregate_id
+            order.column         | seq      | specify one of id, aggregate_id
             published.column     | type     | must be a boolean or a timestamp
             published.column     | ''       | published.retention.ms=0
             published.colum      | x        | did you mean

@@ -25,6 +25,6 @@ class MariaDbExistingOutboxIT extends AbstractMySqlExistingOutboxIT {
 
         assertThat(notes("order.column", "id", "transforms.outbox.type", ROUTER))
                 .noneMatch(note -> note.contains("out of order"))
-                .anyMatch(note -> note.contains("given out again"));
+                .anyMatch(note -> note.contains("are reused"));
     }
 }

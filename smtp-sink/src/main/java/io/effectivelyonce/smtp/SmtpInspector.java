@@ -66,7 +66,7 @@ public final class SmtpInspector extends SinkInspector<Mail> {
             Matcher server = SERVER.matcher(target.url());
             if (!server.matches()) {
                 throw new ConnectException(
-                        "the target of an SMTP sink must be a mail server for tests, as in smtp://localhost:1025");
+                        "the target of an SMTP sink must be a test SMTP server, as in smtp://localhost:1025");
             }
             Map<String, String> props = target.replaceConnection(
                     SmtpSinkOptions.INSTANCE.normalize(configured),

@@ -67,7 +67,7 @@ class DovecotIT {
         tokens.addTo(config);
         tokens.issue(() -> "x".repeat(4_000));
 
-        assertThat(TestConfigs.problems(config).get("smtp.user")).contains("refuses the login (535 5.7.8)");
+        assertThat(TestConfigs.problems(config).get("smtp.user")).contains("rejects the credentials (535 5.7.8)");
     }
 
     private static Map<String, String> configOf(String user) {

@@ -69,7 +69,7 @@ class LoginTest {
             550 5.7.30 Basic authentication is not supported for Client Submission.    | use OAuth 2   | check
             535 5.7.139 Authentication unsuccessful, SmtpClientAuthentication is off   | use OAuth 2   | scope
             535 5.7.139 Authentication unsuccessful, the credentials were incorrect.   | smtp.password | scope
-            454 4.7.0 Temporary authentication failure                                 | for now       | password
+            454 4.7.0 Temporary authentication failure                                 | at the moment       | password
             """)
     void explainsRefusedPassword(String reply, String advice, String wrongAdvice) {
         server.reply("AUTH", reply);

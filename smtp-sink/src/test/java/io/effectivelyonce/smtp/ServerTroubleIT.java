@@ -432,8 +432,8 @@ class ServerTroubleIT {
             AUTH | 535 5.7.139 basic authentication is disabled     | CREDENTIALS | use OAuth 2
             MAIL | 550 5.7.30 Basic authentication is not supported | CREDENTIALS | use OAuth 2
             .    | 550 5.7.30 Basic authentication is not supported | CREDENTIALS | use OAuth 2
-            .    | 430 4.2.0 STOREDRV; mailbox logon failure        | RELAY       | permission for that mailbox
-            AUTH | 454 4.7.0 Temporary authentication failure       | UNAVAILABLE | for now
+            .    | 430 4.2.0 STOREDRV; mailbox logon failure        | RELAY       | access to that mailbox
+            AUTH | 454 4.7.0 Temporary authentication failure       | UNAVAILABLE | at the moment
             """)
     void waitsForLoginBeyondTimeLimit(String command, String reply, WaitCause cause, String advice) {
         config.put("record.retry.timeout.ms", "1");

@@ -17,7 +17,7 @@ class SmtpReferencePageTest {
         # Options of smtp-sink
 
         Set `connector.class` to `CLASS`. [The guide](../guides/smtp.md) has a complete configuration.
-        Options, metrics and messages that the sink shares with the HTTP sink call a mail a request, and its server the receiver.
+        In the options, metrics and messages that it shares with the HTTP sink, "request" means an email and "endpoint" the SMTP server.
 
         """.replace("CLASS", SmtpSinkConnector.class.getName());
 

@@ -23,7 +23,7 @@ public final class DeliveryMetrics {
     private static final Metric REQUEST_MS_AVG =
             Metric.of("request-ms-avg", "Average milliseconds from sending a request to its complete response.");
     private static final Metric REQUEST_MS_MAX =
-            Metric.of("request-ms-max", "Longest milliseconds from sending a request to its complete response.");
+            Metric.of("request-ms-max", "Maximum milliseconds from sending a request to its complete response.");
     private static final Metric IN_FLIGHT =
             Metric.of("requests-in-flight", "Requests in flight, at most max.in.flight.requests.");
     private static final Metric BYTES =
@@ -33,7 +33,7 @@ public final class DeliveryMetrics {
             "retries-total",
             "Repeated requests, by their status, or by none (no response), credentials or reconcile.");
     private static final Metric UNKNOWN =
-            Metric.by("choice", "unknown-total", "Unknown requests, by what behavior.on.unknown did with them.");
+            Metric.by("choice", "unknown-total", "Requests in doubt, by the action that behavior.on.unknown took.");
 
     /** The metrics that only the HTTP sink and the SMTP sink have. */
     static final List<Metric> METRICS =

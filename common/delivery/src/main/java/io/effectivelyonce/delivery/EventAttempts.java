@@ -89,12 +89,12 @@ final class EventAttempts {
         if (answer instanceof ClaimResponse.Rejected) {
             return Optional.of(
                     new RecordException("the request was rejected before, and " + DeliveryOptions.RESEND_REJECTED
-                            + " is false; only if the receiver hasn't processed it, re-drive or reapply it, or set its status in"
-                            + " the delivery table to not_done"));
+                            + " is false. Only if the endpoint hasn't processed it, redrive or reapply it, or set its"
+                            + " status in the delivery table to not_done"));
         }
         return answer instanceof ClaimResponse.Unwritable unwritable
                 ? Optional.of(new RecordException(
-                        "the delivery table can't store its event id or body: " + unwritable.message()))
+                        "the delivery table can't store its event ID or body: " + unwritable.message()))
                 : Optional.empty();
     }
 

@@ -82,7 +82,7 @@ final class FailingRecords<R extends Request> {
             return "The records with the same key wait";
         }
         return "All records wait " + pause.toSeconds() + " s"
-                + (result.pause().isPresent() ? ", as the receiver requests; restart the task to retry sooner" : "");
+                + (result.pause().isPresent() ? ", as the endpoint requests; restart the task to retry sooner" : "");
     }
 
     /** A record has its outcome, or needs none. That restarts the time for retries, whether it had failed or not. */

@@ -110,7 +110,7 @@ final class ReceiverHealth {
         if (requested.isPresent()) {
             pause(requested, sent, now);
             if (limitWarning.isDue("")) {
-                LOG.info("The receiver's rate limit is used up; all records wait {} ms.", pauseLeft(now) / 1_000_000);
+                LOG.info("The endpoint's rate limit is used up; all records wait {} ms.", pauseLeft(now) / 1_000_000);
             }
         }
     }
@@ -145,10 +145,10 @@ final class ReceiverHealth {
         }
         if (waitsOutOutages && allFail() && outcome == AttemptOutcome.REFUSED && refusalWarning.isDue("")) {
             LOG.warn(
-                    "The last {} different records have all failed ({}: {}), so the configuration"
-                            + " may be wrong. None of these records is rejected until a request succeeds."
-                            + " Check {}; if the records are really invalid, add reject:{}:TEXT to {},"
-                            + " with a text that only those responses contain.",
+                    "The last {} different records have all failed ({}: {}), so the configuration may be"
+                            + " wrong. None of these records is rejected until a request succeeds. Check {}; if the"
+                            + " records are really invalid, add reject:{}:TEXT to {}, with a string that only those"
+                            + " responses contain.",
                     failedInRow,
                     delivery,
                     result.message(),
@@ -186,13 +186,13 @@ final class ReceiverHealth {
         if (requested.isPresent()) {
             Duration kept = requested.get().compareTo(maxRequested) < 0 ? requested.get() : maxRequested;
             probing = true;
-            begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now, "the receiver has asked for a pause");
+            begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now, "the endpoint has asked for a pause");
         } else if (sent - pauseBegan >= 0) {
             probing |= allFail(); // one busy response among successes is no reason to send only single requests
             begin(
                     pauses.next().toNanos(),
                     now,
-                    allFail() ? "several records in a row have failed" : "the receiver is busy or unavailable");
+                    allFail() ? "several records in a row have failed" : "the endpoint is busy or unavailable");
         }
     }
 

@@ -120,7 +120,7 @@ final class RetryPolicy {
         boolean retriesForever = !limitsAttempts() && recordTimeout.isEmpty();
         boolean mayLast = result.outcome() == AttemptOutcome.FAILED || result.outcome() == AttemptOutcome.MISCONFIGURED;
         return !hasTable && retriesForever && mayLast
-                ? ". If this lasts, set " + DeliveryOptions.RECORD_TIMEOUT
+                ? ". If this persists, set " + DeliveryOptions.RECORD_TIMEOUT
                         + ", because a restart sends the records after this one again"
                 : "";
     }
@@ -154,8 +154,8 @@ final class RetryPolicy {
             return Optional.empty();
         }
         String why = "all attempts that " + DeliveryOptions.MAX_ATTEMPTS + " allows have failed ("
-                + failures.lastAttempt().message()
-                + "); when the cause is gone, send the record again as docs/runbook/dead-letters.md says";
+                + failures.lastAttempt().message() + "); after you fix the cause, send the record again as described in"
+                + " docs/runbook/dead-letters.md";
         return Optional.of(rejection(why, delivery, failures.lastAttempt()));
     }
 
@@ -180,17 +180,18 @@ final class RetryPolicy {
     private String withDoubt(String why, Delivery<?> delivery, AttemptResult result) {
         if (keyed && result.keyConflict()) {
             return RecordException.PROBABLY_DELIVERED
-                    + "the receiver seems to know the idempotency key from a request with another body. Look for this"
-                    + " request at the receiver first, and use a new event id only if it isn't there. The other body can"
-                    + " come from an earlier template, from this record before you corrected it, or from another"
-                    + " connector that sends the same event, in which case each needs its own idempotency.key.prefix;"
-                    + " see docs/reference/http-rules.md#a-dead-letter-says-probably-delivered. The failure: " + why;
+                    + "the endpoint seems to know the idempotency key from a request with another body. Look"
+                    + " for this request at the endpoint first, and use a new event ID only if it isn't there."
+                    + " The other body can come from an earlier template, from this record before you"
+                    + " corrected it, or from another connector that sends the same event, in which case each"
+                    + " needs its own idempotency.key.prefix; see"
+                    + " docs/reference/http-rules.md#a-dead-letter-says-probably-delivered. The failure: " + why;
         }
         if (delivery.doubt().isEmpty()) {
             return why;
         }
         return "the request has failed, but " + RecordException.MAY_BE_PROCESSED
-                + "; check with the receiver before you send it again, also under a new event id. The failure: " + why;
+                + "; check with the endpoint before you send it again, also under a new event ID. The failure: " + why;
     }
 
     /** Returns the reason to reject the record, or empty if it is sent again. */
@@ -216,7 +217,7 @@ final class RetryPolicy {
                     + DeliveryOptions.RECORD_TIMEOUT + " (" + result.message() + ")");
         }
         if (statuses.isConflict(result.cause()) && failing.compareTo(keyWindow) > 0) {
-            return Optional.of("the request conflicts with existing data of the receiver (" + result.message()
+            return Optional.of("the request conflicts with existing data of the endpoint (" + result.message()
                     + "), and no earlier attempt can still be in progress; compare the record with that data");
         }
         return Optional.empty();

@@ -17,7 +17,7 @@ public interface Sender<R extends Request> {
 
     /** Asks whether an earlier attempt was processed. If it wasn't, the delivery is no longer in doubt. */
     default void reconcile(Delivery<R> delivery, Consumer<AttemptResult> then) {
-        throw new UnsupportedOperationException("this sink refuses behavior.on.unknown=reconcile");
+        throw new UnsupportedOperationException("this sink rejects behavior.on.unknown=reconcile");
     }
 
     /** To be called for each request that the receiver has processed, at whatever time. */

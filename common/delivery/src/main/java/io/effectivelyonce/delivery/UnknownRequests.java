@@ -63,18 +63,19 @@ final class UnknownRequests {
                 RecordException.Reaction.FAIL,
                 "it is unknown whether the request was processed ("
                         + delivery.doubt().orElseThrow().reason() + "), and " + MessageParts.UNKNOWN_RESULT
-                        + " is fail. Ask the receiver; then set the status of the event in the delivery table to sent or to"
-                        + " not_done, and restart the task" + statuses.cautionIfUnknown());
+                        + " is fail. Check with the endpoint; then set the status of the event in the delivery"
+                        + " table to sent or to not_done, and restart the task" + statuses.cautionIfUnknown());
     }
 
     /** The failure with which the task stops at an HTML page, if it can't safely send the request again. */
     RecordException failureAtPage(AttemptResult page) {
         return new RecordException(
                 RecordException.Reaction.FAIL,
-                "it is unknown whether the request was processed (" + page.message() + "). If the receiver confirms"
-                        + " requests with that page, add success:" + page.cause() + ":TEXT to " + DeliveryOptions.RULES
-                        + ", with a text that only that page contains. If it is a maintenance page, add retry:"
-                        + page.cause() + ":TEXT instead, and the sink waits at it. " + howToResume());
+                "it is unknown whether the request was processed (" + page.message()
+                        + "). If the endpoint confirms requests with that page, add success:" + page.cause()
+                        + ":TEXT to " + DeliveryOptions.RULES
+                        + ", with a string that only that page contains. If it is a maintenance page, add retry:"
+                        + page.cause() + ":TEXT instead, so that the sink waits and retries. " + howToResume());
     }
 
     /**
@@ -86,20 +87,20 @@ final class UnknownRequests {
         String match = ":" + result.cause() + ":" + result.excerpt().orElseThrow();
         return new RecordException(
                 RecordException.Reaction.FAIL,
-                "it is unknown whether the request was processed (" + result.message() + "). Add the rule for what"
-                        + " the service means to " + DeliveryOptions.RULES + ": reject" + match + " if the record is"
-                        + " invalid, retry" + match + " if the request may succeed later, wait" + match + " if all"
-                        + " requests must wait, or success" + match + " if the request was processed. A"
-                        + " rule's text matches anywhere in the body, so check that it occurs exactly so in the"
-                        + " failure, and in no successful response; otherwise choose another text. "
-                        + howToResume());
+                "it is unknown whether the request was processed (" + result.message()
+                        + "). Add the rule for what the service means to " + DeliveryOptions.RULES + ": reject" + match
+                        + " if the record is invalid, retry" + match + " if the request may succeed later, wait" + match
+                        + " if all requests must wait, or success" + match
+                        + " if the request was processed. A rule's string matches anywhere in the body, so check"
+                        + " that it occurs exactly so in the failure, and in no successful response; otherwise"
+                        + " choose another string. " + howToResume());
     }
 
     private String howToResume() {
         return hasTable
-                ? "An edit restarts the tasks, so keep this order: stop the connector, add the rule, ask the receiver,"
-                        + " set the status of each unknown event in the delivery table to sent or to not_done, and"
-                        + " resume the connector"
+                ? "An edit restarts the tasks, so keep this order: stop the connector, add the rule, check"
+                        + " with the endpoint, set the status of each unknown event in the delivery table to sent"
+                        + " or to not_done, and resume the connector"
                 : "Then restart the task, which sends the request again";
     }
 }

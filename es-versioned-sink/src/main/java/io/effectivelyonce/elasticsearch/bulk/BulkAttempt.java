@@ -319,7 +319,7 @@ final class BulkAttempt {
         if (!(probe instanceof BulkReply.Accepted)) {
             if (probe instanceof BulkReply.Failed failedProbe && failedProbe.cause() == Cause.BAD_REQUEST) {
                 failIfNeverSucceeded(
-                        failedProbe.reason() + ": the server refuses all bulk requests; check " + ConnectionOptions.URL,
+                        failedProbe.reason() + ": the server rejects all bulk requests; check " + ConnectionOptions.URL,
                         Duration.ZERO);
             }
             stop(part, failed.reason());

@@ -318,7 +318,7 @@ final class BulkClient {
             case 413 -> new BulkReply.Failed(Cause.TOO_LARGE, response.node(), reason);
             case 401 ->
                 new BulkReply.Misconfigured(
-                        reason + ": the credentials are refused; check " + credentialsOption,
+                        reason + ": the credentials are rejected; check " + credentialsOption,
                         NotReady.UNTIL_USERS_ARE_KNOWN);
             case 403 -> // a user who may not write to any index, or a proxy that blocks the request
                 new BulkReply.Misconfigured(reason

@@ -131,22 +131,22 @@ final class BulkItemClassifier {
         }
         if (reason.startsWith("pipeline with id [")) {
             return new ItemResult.Misconfigured(
-                    error + ": the request or the index names an ingest pipeline that doesn't exist ("
+                    error + ": the request or the index specifies an ingest pipeline that doesn't exist ("
                             + DocumentOptions.PIPELINE + ", or index.default_pipeline of the index)");
         }
         if (reason.startsWith("no write index is defined for alias [")) {
             return new ItemResult.Misconfigured(
-                    error + ": this is an alias without an index for writes; name one index in " + DocumentOptions.INDEX
+                    error + ": this is an alias without a write index; specify one index in " + DocumentOptions.INDEX
                             + ", because a version protects a document within one index only");
         }
         if (reason.startsWith("index/alias [") || (reason.startsWith("Alias [") && reason.contains("index routing"))) {
             return new ItemResult.Misconfigured(
-                    error + ": the alias has a routing of its own; name the index instead in " + DocumentOptions.INDEX
-                            + ", or remove " + DocumentOptions.ROUTING_FROM);
+                    error + ": the alias has a routing of its own; specify the index instead in "
+                            + DocumentOptions.INDEX + ", or remove " + DocumentOptions.ROUTING_FROM);
         }
         if (reason.startsWith("only write ops with an op_type of create are allowed in data streams")) {
             return new ItemResult.Misconfigured(error
-                    + ": this is a data stream, which accepts no writes with versions; name an index in "
+                    + ": this is a data stream, which accepts no writes with versions; specify an index in "
                     + DocumentOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY);
         }
         return invalid(operation, item);
@@ -154,16 +154,16 @@ final class BulkItemClassifier {
 
     /** The response doesn't say why the data stream has refused the document. */
     private static ItemResult inFailureStore(String index) {
-        return new ItemResult.Invalid(new RecordException("the server refused the document (index " + index
+        return new ItemResult.Invalid(new RecordException("the server rejected the document (index " + index
                         + ") and put it into the data stream's failure store; read the reason with GET /"
                         + URLEncoder.encode(index, StandardCharsets.UTF_8)
-                        + "::failures/_search, correct the mapping, the ingest pipeline or the record, and re-drive it")
+                        + "::failures/_search, correct the mapping, the ingest pipeline or the record, and redrive it")
                 .withReason("failure-store"));
     }
 
     private static ItemResult invalid(BulkOperation operation, Item item) {
         String problem = RefusedField.in(item.reason());
-        return new ItemResult.Invalid(new RecordException("the server refused the document (" + item + ", index "
+        return new ItemResult.Invalid(new RecordException("the server rejected the document (" + item + ", index "
                         + operation.key().index() + "): "
                         + (problem.isEmpty() ? CHECK_INDEX : problem)
                         + ". The server's own message is left out because it may quote the document")

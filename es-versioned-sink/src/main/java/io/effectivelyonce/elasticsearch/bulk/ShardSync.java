@@ -92,7 +92,7 @@ final class ShardSync {
                 if (queued.isUnacknowledged() && !indices.writesOnce()) {
                     overwrite(List.of(queued), "an earlier request with them got no response");
                 } else if (conflict.shard().number().isEmpty()) {
-                    overwrite(List.of(queued), "the response doesn't name their shard");
+                    overwrite(List.of(queued), "the response doesn't identify their shard");
                 } else if (indices.spreadsRouting(queued.operation().key().index())) {
                     overwrite(List.of(queued), "their index spreads a routing value over several shards");
                 } else {

@@ -39,49 +39,49 @@ public final class AwsOptions {
         group.text(
                         REGION,
                         Importance.LOW,
-                        "The region of an Amazon OpenSearch Service domain that requires signed requests (IAM), such as"
-                                + " eu-central-1.")
-                .name(SERVICE, "es", Importance.LOW, "The name of the service in the signature.")
+                        "The AWS region, such as eu-central-1. Set it if the Amazon OpenSearch Service domain"
+                                + " requires signed requests (IAM).")
+                .name(SERVICE, "es", Importance.LOW, "The service name in the request signature.")
                 .choice(
                         PROVIDER,
                         List.of(KEYS, WEB_IDENTITY, CONTAINER),
                         Importance.LOW,
-                        "Where the credentials come from; no other place is tried. keys: see aws.access_key_id."
-                                + " web_identity: the role of a Kubernetes service account. container: the role of an"
-                                + " ECS task or of EKS Pod Identity.")
+                        "The only source of AWS credentials that the sink tries. keys: see aws.access_key_id."
+                                + " web_identity: the role of a Kubernetes service account. container: the role of an ECS"
+                                + " task or EKS Pod Identity.")
                 .text(
                         ACCESS_KEY_ID,
                         Importance.LOW,
-                        "The id of the access key. By default the key comes from aws.credentials.file, from AWS's"
-                                + " environment variables, or from its shared credentials file.")
-                .password(SECRET_ACCESS_KEY, Importance.LOW, "The secret of aws.access_key_id.")
+                        "The access key ID. By default, the key is read from aws.credentials.file, the AWS"
+                                + " environment variables or the shared credentials file.")
+                .password(SECRET_ACCESS_KEY, Importance.LOW, "The secret key for aws.access_key_id.")
                 .text(
                         CREDENTIALS_FILE,
                         Importance.LOW,
-                        "A credentials file in the format of the AWS command line, on every worker. The profile is the"
-                                + " one in AWS_PROFILE, or default. The file is read for each request.");
+                        "The path of an AWS CLI credentials file, which must exist on every worker. It is read"
+                                + " for each request, using the profile in AWS_PROFILE, or default.");
     }
 
     private static void roles(OptionGroup group) {
         group.text(
                         ROLE,
                         Importance.LOW,
-                        "A role to assume with the provider's credentials. Requests for it or for a web identity use"
-                                + " the JVM's proxy, and not proxy.host.")
+                        "A role to assume with the provider's credentials. Requests for this role or a web"
+                                + " identity use the JVM's proxy, not proxy.host.")
                 .name(
                         SESSION_NAME,
                         "effectively-once",
                         Importance.LOW,
-                        "The name of the session in aws.sts.role.arn, which CloudTrail shows.")
+                        "The session name for aws.sts.role.arn, as shown in CloudTrail.")
                 .password(
                         EXTERNAL_ID,
                         Importance.LOW,
-                        "The external id, if the trust policy of aws.sts.role.arn requires one.")
+                        "The external ID, if the trust policy of aws.sts.role.arn requires one.")
                 .text(
                         STS_ENDPOINT,
                         Importance.LOW,
-                        "The address of the Security Token Service, such as a VPC"
-                                + " endpoint. If this is empty, the endpoint of aws.region is used.");
+                        "The Security Token Service URL, such as a VPC endpoint. If empty, the endpoint for"
+                                + " aws.region is used.");
     }
 
     static OptionValues parse(Map<String, String> props) {

@@ -90,7 +90,7 @@ public sealed interface NodeResponse {
         /** The reason and the remedy if a proxy or a gateway hasn't let the client through to the node. */
         public Optional<String> whyGatewayDenies() {
             if (status == 407) {
-                return Optional.of("the proxy refuses its login; check proxy.username and proxy.password");
+                return Optional.of("the proxy rejects its credentials; check proxy.username and proxy.password");
             }
             if (refusesCertificate()) {
                 return Optional.of(

@@ -89,7 +89,7 @@ public final class SecurityOptions {
                 PROTOCOL,
                 List.of("PLAINTEXT", "SSL"),
                 Importance.LOW,
-                "Confluent's option for TLS. Here, https in connection.url turns TLS on.");
+                "Confluent's option for TLS. This sink enables TLS if connection.url uses https.");
         TlsOptions.addTo(tls, NAMES);
         ProxyOptions.addTo(new OptionGroup(definitions, "Proxy"), NAMES);
     }
@@ -98,26 +98,27 @@ public final class SecurityOptions {
         group.text(
                         USERNAME,
                         Importance.MEDIUM,
-                        "The user for basic authentication. It needs the privileges write and view_index_metadata on"
-                                + " the indices, create_index to create them, and manage if write doesn't allow"
-                                + " changes of the mapping. Hard deletes need read, write and create_index on "
-                                + DeleteEntries.INDEX + ". OpenSearch also requires the cluster permissions"
-                                + " indices:data/write/bulk and indices:data/read/mget.")
-                .password(PASSWORD, Importance.MEDIUM, "The password of connection.username.")
+                        "The user for basic authentication. It requires the write and view_index_metadata"
+                                + " privileges on the indices, create_index to create them, and manage if write doesn't"
+                                + " allow mapping changes. Hard deletes require read, write and create_index on "
+                                + DeleteEntries.INDEX
+                                + ". OpenSearch also requires the cluster permissions indices:data/write/bulk and"
+                                + " indices:data/read/mget.")
+                .password(PASSWORD, Importance.MEDIUM, "The password for connection.username.")
                 .add(
                         API_KEY,
                         ConfigDef.Type.PASSWORD,
                         "",
                         new HeaderValueValidator(),
                         Importance.MEDIUM,
-                        "The encoded form of an Elasticsearch API key (base64 of id:key), instead of a user and password.")
+                        "An encoded Elasticsearch API key (base64 of id:key), used instead of a user and password.")
                 .add(
                         BEARER,
                         ConfigDef.Type.PASSWORD,
                         "",
                         new HeaderValueValidator(),
                         Importance.LOW,
-                        "A bearer token (of a service account, or of OpenSearch with JWT), instead of a user and"
-                                + " password.");
+                        "A bearer token, such as a service account token or an OpenSearch JWT, used instead of a"
+                                + " user and password.");
     }
 }

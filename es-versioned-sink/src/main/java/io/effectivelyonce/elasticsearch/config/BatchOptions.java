@@ -29,38 +29,38 @@ public final class BatchOptions {
                         2_000,
                         Range.between(1, 100_000),
                         Importance.MEDIUM,
-                        "The maximum number of operations in a bulk request.")
+                        "The maximum number of operations per bulk request.")
                 .add(
                         BULK_BYTES,
                         ConfigDef.Type.INT,
                         5 * 1024 * 1024,
                         Range.between(1_024, 100 * 1024 * 1024),
                         Importance.MEDIUM,
-                        "The maximum size of a bulk request in bytes; only a single larger document exceeds it. Keep it below the"
-                                + " server's http.max_content_length (100 MB by default) and the limits of proxies.")
+                        "The maximum size of a bulk request, in bytes. A larger document is sent alone. Keep it"
+                                + " below the server's http.max_content_length (100 MB by default) and any proxy limit.")
                 .add(
                         LINGER,
                         ConfigDef.Type.LONG,
                         1L,
                         Range.between(0, 60_000),
                         Importance.LOW,
-                        "How long a bulk request that is not full waits for more records, in milliseconds.")
+                        "How long a partly filled bulk request waits for more records, in milliseconds.")
                 .add(
                         IN_FLIGHT,
                         ConfigDef.Type.INT,
                         5,
                         Range.between(1, 1_000),
                         Importance.MEDIUM,
-                        "The maximum number of bulk requests that a task has in flight. A document is never"
-                                + " in two requests at a time.")
+                        "The maximum number of concurrent bulk requests per task. A document is never in two"
+                                + " requests at once.")
                 .add(
                         BUFFERED,
                         ConfigDef.Type.INT,
                         12_000,
                         Range.atLeast(1),
                         Importance.LOW,
-                        "How many records without an outcome a task holds before it pauses its partitions. It must be"
-                                + " at least batch.size * max.in.flight.requests, to which the default is raised.");
+                        "The number of pending records at which a task pauses its partitions. It must be at"
+                                + " least batch.size * max.in.flight.requests, and the default is raised to match.");
     }
 
     private static void retries(OptionGroup group) {
@@ -70,7 +70,7 @@ public final class BatchOptions {
                 -1L,
                 Range.atLeast(-1),
                 Importance.LOW,
-                "How long records wait for an index that accepts no writes, in milliseconds; -1 waits forever. After"
-                        + " this time the records are rejected, even if the whole cluster is blocked by full disks.");
+                "How long records wait for an unwritable index, in milliseconds; -1 waits forever. The"
+                        + " records are then rejected, even if the cause is a cluster-wide block due to full disks.");
     }
 }

@@ -78,13 +78,14 @@ final class ConfigValidator {
         if (from.isEmpty() && header.isEmpty() && needsVersion) {
             rules.report(
                     VERSION_FROM,
-                    "choose where the version of a document is: header.version (a header), value.NAME, key.NAME, timestamp"
-                            + " or offset; or name a header in " + VERSION_HEADER
-                            + ". There is no default: a wrong version freezes or rolls back documents. (Confluent's silent"
-                            + " default is offset, which is right only while a topic keeps its partitions and is never"
-                            + " recreated.)");
+                    "specify the source of the document version: header.version (a header), value.NAME,"
+                            + " key.NAME, timestamp or offset; or specify a header in " + VERSION_HEADER
+                            + ". There is no default: a wrong version freezes or rolls back documents. (Confluent's"
+                            + " silent default is offset, which is right only while a topic keeps its partitions and"
+                            + " is never recreated.)");
         } else if (!from.isEmpty() && !header.isEmpty() && !from.equals("header." + header)) {
-            rules.refuse(VERSION_HEADER, "names a different source than " + VERSION_FROM + "; remove one of the two");
+            rules.refuse(
+                    VERSION_HEADER, "specifies a different source than " + VERSION_FROM + "; remove one of the two");
         }
     }
 
@@ -93,8 +94,8 @@ final class ConfigValidator {
         if (values.getBoolean(KEY_IGNORE) && values.is("key.ignore.id.strategy", "record.key")) {
             rules.refuse(
                     KEY_IGNORE,
-                    "makes topic, partition and offset the id, but key.ignore.id.strategy names"
-                            + " the record's key; remove both, because the key is the id by default");
+                    "makes topic, partition and offset the ID, but key.ignore.id.strategy specifies the"
+                            + " record's key; remove both, because the key is the ID by default");
         }
         if (!values.isSet(ID_FROM)
                 && !values.getBoolean(KEY_IGNORE)
@@ -104,12 +105,11 @@ final class ConfigValidator {
             rules.report(
                     ID_FROM,
                     "has no default with " + WriteOnceOptions.METHOD
-                            + "=create, which writes only the first event of each"
-                            + " id. " + ignored + "Name the event's id, as in " + ID_FROM
-                            + "=header.id. Only if each event"
-                            + " has its own key, set " + ID_FROM
-                            + "=key. That keeps the ids of a running sink, whose ids"
-                            + " you may change only while it has no lag");
+                            + "=create, which writes only the first event of each ID. " + ignored
+                            + "Specify the event ID, as in " + ID_FROM
+                            + "=header.id. Only if each event has its own key, set " + ID_FROM
+                            + "=key. That keeps the IDs of a running sink, whose IDs you may change only while it has"
+                            + " no lag");
         }
     }
 
@@ -119,9 +119,9 @@ final class ConfigValidator {
         if (!idsOfOffsets) {
             return;
         }
-        String problem = "deletes nothing, because ids from offsets give each record its own document; to delete"
-                + " documents, take their ids from the key with " + ID_FROM + ", and remove " + KEY_IGNORE
-                + ", which changes all ids and so needs a new index. Otherwise ";
+        String problem = "deletes nothing, because IDs from offsets give each record its own document; to delete"
+                + " documents, take their IDs from the key with " + ID_FROM + ", and remove " + KEY_IGNORE
+                + ", which changes all IDs and so needs a new index. Otherwise ";
         if (values.is(DocumentOptions.ON_NULL, "delete")) {
             rules.report(
                     DocumentOptions.ON_NULL,
@@ -152,7 +152,7 @@ final class ConfigValidator {
             names.forTopic(topic)
                     .flatMap(IndexNameFormat::illegal)
                     .ifPresent(why ->
-                            rules.report(INDEX, "the index name that it gives for topic '" + topic + "' " + why));
+                            rules.report(INDEX, "the index name that it produces for topic '" + topic + "' " + why));
         }
     }
 }

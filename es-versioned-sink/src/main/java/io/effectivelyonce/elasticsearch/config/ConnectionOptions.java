@@ -27,27 +27,26 @@ public final class ConnectionOptions {
                         ConfigDef.NO_DEFAULT_VALUE,
                         new NodeUrlsValidator(),
                         Importance.HIGH,
-                        "One or more nodes, such as http://search-1:9200,http://search-2:9200. Requests go to them in"
-                                + " turn, and skip a node that fails. A path is kept as a prefix.")
+                        "The node URLs, such as http://search-1:9200,http://search-2:9200. Requests are sent"
+                                + " round-robin and skip failing nodes. A URL's path is used as a prefix.")
                 .add(
                         CONNECT_TIMEOUT,
                         ConfigDef.Type.INT,
                         5_000,
                         Range.between(1, 300_000),
                         Importance.LOW,
-                        "How long to wait for a connection, in milliseconds.")
+                        "The connection timeout, in milliseconds.")
                 .add(
                         READ_TIMEOUT,
                         ConfigDef.Type.INT,
                         60_000,
                         Range.between(1, 3_600_000),
                         Importance.LOW,
-                        "How long to wait for the response to a request, in milliseconds. After that, the request is"
-                                + " sent again.")
+                        "How long to wait for a response, in milliseconds. A request that times out is retried.")
                 .flag(COMPRESSION, Importance.LOW, "Whether to compress requests with gzip.")
                 .enabledFlag(
                         ServerCheck.ENABLED,
                         Importance.LOW,
-                        "Whether to contact the server when the configuration is validated, for at most 30 seconds.");
+                        "Whether validation contacts the server. The check takes at most 30 seconds.");
     }
 }

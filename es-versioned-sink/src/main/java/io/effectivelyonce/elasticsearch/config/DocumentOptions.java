@@ -53,19 +53,18 @@ public final class DocumentOptions {
                         "${topic}",
                         IndexNameFormat.VALIDATOR,
                         Importance.HIGH,
-                        "The index or alias for a record, with placeholders such as ${topic} (in lower case),"
-                                + " ${topic.table} (its part after the last dot), ${header.tenant} or"
-                                + " ${timestamp.yyyy-MM-dd} (in UTC). If a document's index changes, a copy stays in"
-                                + " the old one, so use times only for documents that are written once.")
+                        "The index or alias to write to. Placeholders include ${topic} (in lower case),"
+                                + " ${topic.table} (the part after the last dot), ${header.tenant} and"
+                                + " ${timestamp.yyyy-MM-dd} (in UTC). If a document's index changes, a stale copy remains"
+                                + " in the old index, so use timestamps only for write-once documents.")
                 .add(
                         TOPIC_MAP,
                         ConfigDef.Type.STRING,
                         "",
                         ParsingValidator.of("pairs of topic:index", IndexNames::parse),
                         Importance.LOW,
-                        "The index for each of certain topics, as in"
-                                + " orders:shop-orders,books:catalogue. Topics that are not listed use"
-                                + " index.name.format.")
+                        "A mapping from topics to indices, such as orders:shop-orders,books:catalogue. Other"
+                                + " topics use index.name.format.")
                 .add(
                         ID_FROM,
                         ConfigDef.Type.LIST,
@@ -78,28 +77,28 @@ public final class DocumentOptions {
                                 SelectorRoot.PARTITION,
                                 SelectorRoot.OFFSET),
                         Importance.HIGH,
-                        "The selector of the document id, such as key.id or value.sku. The values of several selectors"
-                                + " are joined by '|', and so are the fields of an object, sorted by name; '\\' escapes"
-                                + " both characters. Decimals are written without trailing zeros, times as numbers, 16"
-                                + " bytes as a UUID, and other bytes as hexadecimal digits.")
+                        "The selector for the document ID, such as key.id or value.sku. Multiple selectors are"
+                                + " joined with '|', as are an object's fields, sorted by name; '\\' escapes both"
+                                + " characters. Decimals are written without trailing zeros, timestamps as numbers, 16"
+                                + " bytes as a UUID, and other bytes in hexadecimal.")
                 .flag(
                         KEY_IGNORE,
                         Importance.LOW,
-                        "Confluent's option for ids of the form topic+partition+offset, which make each record a separate"
-                                + " document. version.from is then offset by default.")
+                        "Confluent's option for topic+partition+offset IDs, which make each record a separate"
+                                + " document. version.from then defaults to offset.")
                 .enabledFlag(
                         COMPACT_MAPS,
                         Importance.LOW,
-                        "Whether maps with text keys are written as objects. If false, and always for other keys, a map is written"
-                                + " as a list of {\"key\":…,\"value\":…}.")
+                        "Whether maps with string keys are written as objects. Other maps, and all maps if this"
+                                + " is false, are written as lists of {\"key\":…,\"value\":…}.")
                 .choice(
                         DATE_FORMAT,
                         List.of("iso", "numeric"),
                         Importance.LOW,
-                        "How dates and times with a schema (Connect's and Debezium's) are written. iso: as text, such"
-                                + " as 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: as numbers of days or"
-                                + " milliseconds, or in the unit of Debezium's type, and left to dynamic mapping. A"
-                                + " field that the index maps as a number always gets numbers.");
+                        "The format of Connect's and Debezium's date and time types. iso: strings, such as"
+                                + " 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: numbers of days, milliseconds or the"
+                                + " Debezium type's unit, left to dynamic mapping. A field that is mapped as a number"
+                                + " always receives numbers.");
         UnavailableValue.define(
                 group, "A record that contains the placeholder is rejected. " + UnavailableValue.REMEDY + ".");
         Truncates.define(group);
@@ -109,13 +108,13 @@ public final class DocumentOptions {
                         "",
                         SelectorValidator.CONTENT,
                         Importance.LOW,
-                        "The selector of the routing value, such as key.tenant, which determines the shard. It must"
-                                + " never change for a document, or a copy stays in the old shard. Deletes need it too.")
+                        "The selector for the shard routing value, such as key.tenant. Deletes require it too."
+                                + " If a document's routing value changes, a stale copy remains in the old shard.")
                 .text(
                         PIPELINE,
                         Importance.LOW,
-                        "The ingest pipeline for documents, instead of the index's own. It must not change _index, _id,"
-                                + " _version or _routing. Soft deletes skip it.");
+                        "The ingest pipeline to use instead of the index's default. It must not change _index,"
+                                + " _id, _version or _routing. Soft deletes skip it.");
     }
 
     private static void deletes(OptionGroup group) {
@@ -123,35 +122,35 @@ public final class DocumentOptions {
                         ON_NULL,
                         ElasticsearchSinkConfig.NullValues.FAIL,
                         Importance.MEDIUM,
-                        "What happens to a record whose value is null. ignore: the record is counted as filtered. delete: the document"
-                                + " is deleted with the version of the record. fail: the task stops at the record.")
+                        "How to handle a record with a null value. ignore: the record is counted as filtered."
+                                + " delete: the document is deleted, using the record's version. fail: the task fails.")
                 .add(
                         DELETE_WHEN_FROM,
                         ConfigDef.Type.STRING,
                         EventFilter.DEFAULT_FROM,
                         SelectorValidator.IN_RECORD,
                         Importance.LOW,
-                        "The selector of the value that is compared with delete.when.in, such as header.eventType or"
-                                + " value.__deleted." + TypeCondition.INHERITED_SELECTOR)
+                        "The selector for the value that is compared with delete.when.in, such as"
+                                + " header.eventType or value.__deleted." + TypeCondition.INHERITED_SELECTOR)
                 .list(
                         DELETE_WHEN_IN,
                         Importance.LOW,
-                        "The values of delete.when.from that mean a delete, such as ProductDeleted,ProductWithdrawn."
-                                + " when.in need not list them if it compares the same value.")
+                        "The values of delete.when.from that mark a delete, such as"
+                                + " ProductDeleted,ProductWithdrawn. when.in need not list them if it uses the same selector.")
                 .choice(
                         DELETE_MODE,
                         List.of("hard", "soft"),
                         Importance.MEDIUM,
-                        "hard: a delete removes the document, and the sink stores its version in the hidden index "
-                                + DeleteEntries.INDEX
-                                + ". soft: a delete replaces the document with one that has only soft.delete.field,"
-                                + " which searches must exclude.")
+                        "How documents are deleted. hard: the document is removed, and its version is stored in"
+                                + " the hidden index " + DeleteEntries.INDEX
+                                + ". soft: the document is replaced with one that has only soft.delete.field. Searches"
+                                + " must exclude these documents.")
                 .name(
                         SOFT_DELETE_FIELD,
                         "deleted",
                         Importance.LOW,
-                        "The only field of a document that delete.mode=soft has deleted; its value is true. If the mapping is"
-                                + " strict, it must contain this field as a boolean.");
+                        "The field that marks a document as deleted with delete.mode=soft. Its value is true. A"
+                                + " strict mapping must define it as a boolean.");
     }
 
     private static void versions(OptionGroup group) {
@@ -166,34 +165,33 @@ public final class DocumentOptions {
                                 SelectorRoot.TIMESTAMP,
                                 SelectorRoot.OFFSET),
                         Importance.HIGH,
-                        "The selector of the document's version: header.version, value.NAME, key.NAME, timestamp or"
-                                + " offset. A wrong version silently freezes documents or restores old states. Use"
-                                + " offset only for a topic whose number of partitions never changes and whose key is"
-                                + " the document id, and timestamp only if no two changes happen in the same"
-                                + " millisecond.")
+                        "The selector for the document version: header.version, value.NAME, key.NAME, timestamp"
+                                + " or offset. A wrong version silently freezes documents or restores old states. Use"
+                                + " offset only if the topic's key is the document ID and its partition count never"
+                                + " changes. Use timestamp only if no two changes occur in the same millisecond.")
                 .text(
                         VERSION_HEADER,
                         Importance.LOW,
-                        "Confluent's option for a version in a header: NAME is short for version.from=header.NAME.")
+                        "Confluent's option for the version header. NAME is equivalent to version.from=header.NAME.")
                 .choice(
                         VERSION_TYPE,
                         List.of("external", "external_gte"),
                         Importance.MEDIUM,
-                        "external: only a higher version is written, but a delete may have the document's own version."
-                                + " external_gte: an equal version is written again,"
-                                + " so the last one to arrive wins.")
+                        "How versions are compared. external: only a higher version is written, but a delete may"
+                                + " have an equal version. external_gte: an equal version is also written, so the last to"
+                                + " arrive wins.")
                 .choice(
                         ON_MISSING_VERSION,
                         Reaction.REJECT,
                         Importance.MEDIUM,
-                        "What to do with a record whose version is missing or invalid. reject: the record is invalid."
-                                + " fail: the task stops.")
+                        "How to handle a missing or invalid version. reject: the record is invalid. fail: the"
+                                + " task fails.")
                 .choice(
                         TooOldBehavior.OPTION,
                         List.of("fail", "skip", "reject"),
                         Importance.LOW,
-                        "What happens to a record of a recreated topic that the index refuses because its id or version"
-                                + " is a reused offset. fail: the task stops. skip: the record is dropped, and so is a"
+                        "How to handle a record from a recreated topic if the index ignores it because its ID or"
+                                + " version is a reused offset. fail: the task fails. skip: the record is dropped, as is a"
                                 + " key that has moved to another partition. reject: the record is invalid.");
     }
 }

@@ -58,8 +58,8 @@ public final class IndexNameFormat {
                 .findFirst()
                 .filter(part -> part instanceof Text text && text.text().startsWith("<"))
                 .isPresent()) {
-            throw new IllegalArgumentException(
-                    "date math is not supported; write the record's time as in my-index-${timestamp.yyyy.MM.dd}");
+            throw new IllegalArgumentException("date math is not supported; write the record's timestamp as in"
+                    + " my-index-${timestamp.yyyy.MM.dd}");
         }
         illegal(template.fill(IndexNameFormat::sample)).ifPresent(why -> {
             throw new IllegalArgumentException("the index name " + why);
@@ -71,7 +71,7 @@ public final class IndexNameFormat {
         if (root == SelectorRoot.OFFSET
                 || (root == SelectorRoot.TIMESTAMP && placeholder.timeFormat().isEmpty())) {
             throw new IllegalArgumentException(placeholder
-                    + " would give each record an index of its own; write a time as in ${timestamp.yyyy-MM}");
+                    + " would create an index for each record; specify a date format as in ${timestamp.yyyy-MM}");
         }
         return placeholder.timeFormat().map(time -> time.format(Instant.EPOCH)).orElse("x");
     }
@@ -89,7 +89,7 @@ public final class IndexNameFormat {
         }
         String index = name.toString();
         illegal(index).ifPresent(why -> {
-            throw new RecordException("the index name that " + DocumentOptions.INDEX + " gives for the record " + why
+            throw new RecordException("the index name that " + DocumentOptions.INDEX + " produces for the record " + why
                     + "; change the format, or change the record's topic or field with a transform");
         });
         previous = Optional.of(index);

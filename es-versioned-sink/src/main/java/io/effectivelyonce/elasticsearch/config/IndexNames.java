@@ -48,7 +48,7 @@ public final class IndexNames {
             // The time zone or the format of date math can contain a colon.
             if (names.length > 1 && names[1].startsWith("<")) {
                 throw new IllegalArgumentException("date math is not supported; leave topic '" + names[0]
-                        + "' out, and write the record's time in " + DocumentOptions.INDEX
+                        + "' out, and write the record's timestamp in " + DocumentOptions.INDEX
                         + ", as in my-index-${timestamp.yyyy.MM.dd}");
             }
             if (names.length != 2 || byTopic.put(names[0], names[1]) != null) {

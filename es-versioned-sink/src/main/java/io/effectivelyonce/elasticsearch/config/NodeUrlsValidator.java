@@ -17,7 +17,7 @@ final class NodeUrlsValidator implements ConfigDef.Validator {
             return; // Connect reports a missing option
         }
         if (urls.isEmpty()) {
-            throw new ConfigException(name + " must name at least one node, as in http://search-1:9200");
+            throw new ConfigException(name + " must contain at least one node, as in http://search-1:9200");
         }
         for (int i = 0; i < urls.size(); i++) {
             check(name + ", address " + (i + 1), (String) urls.get(i));
@@ -40,13 +40,13 @@ final class NodeUrlsValidator implements ConfigDef.Validator {
                 && uri.getRawAuthority() != null
                 && uri.getRawAuthority().indexOf('_') >= 0) {
             throw new ConfigException(
-                    where + " names a host with '_', which Java refuses to connect to, because host names must not"
-                            + " contain it; give the host another name (in Docker: a network alias), or use its address");
+                    where + " has a host name with '_', which Java refuses to connect to, because host names must"
+                            + " not contain it; rename the host (in Docker: a network alias), or use its address");
         }
         if (!("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()))
                 || uri.getHost() == null) {
             throw new ConfigException(
-                    where + " must start with http:// or https:// and name a host, as in http://search-1:9200");
+                    where + " must start with http:// or https:// and a host, as in http://search-1:9200");
         }
         if (uri.getPort() == 0 || uri.getPort() > 65_535) {
             throw new ConfigException(where + " has an invalid port; ports go from 1 to 65535");

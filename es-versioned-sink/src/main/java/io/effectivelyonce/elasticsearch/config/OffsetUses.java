@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Lists the options by which the sink uses offsets as ids or as versions of documents. */
 final class OffsetUses {
-    private static final String INSTEAD = ", and name the index in " + DocumentOptions.INDEX;
+    private static final String INSTEAD = ", and specify the index in " + DocumentOptions.INDEX;
 
     private OffsetUses() {}
 

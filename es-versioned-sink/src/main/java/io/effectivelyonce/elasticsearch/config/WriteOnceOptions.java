@@ -23,11 +23,13 @@ final class WriteOnceOptions {
 
     private static final String DEFAULT_NAMESPACE = "${topic}";
     private static final String UPSERTS =
-            "upsert is not supported, because the server can't protect partial updates with versions. Removing this option is"
-                    + " safe only if each record has its whole document. If other topics or programs add fields to the same documents, each"
-                    + " record would erase those: join the topics first, or give each its own index. If another sink has upserted,"
-                    + " also write to a new index, because the old one has counted updates as versions and would ignore new"
-                    + " records: see docs/guides/migrating.md#if-the-old-sink-has-upserted";
+            "upsert is not supported, because the server can't protect partial updates with"
+                    + " versions. Removing this option is safe only if each record has its whole document. If"
+                    + " other topics or programs add fields to the same documents, each record would erase"
+                    + " those: join the topics first, or use a separate index for each. If another sink has"
+                    + " upserted, also write to a new index, because the old one has counted updates as"
+                    + " versions and would ignore new records: see"
+                    + " docs/guides/migrating.md#if-the-old-sink-has-upserted";
 
     private WriteOnceOptions() {}
 
@@ -37,31 +39,31 @@ final class WriteOnceOptions {
                         METHOD,
                         List.of("insert", "create", "upsert"),
                         Importance.MEDIUM,
-                        "How documents are written. insert: a record replaces its document if its version is higher."
-                                + " create: only the first record with an id is written, without versions or deletes."
-                                + " Data streams and aliases that roll over need create. upsert: the same as insert,"
-                                + " and only with key.ignore=true.")
+                        "How documents are written. insert: a record replaces its document if its version is"
+                                + " higher. create: only the first record for each ID is written, without versions or"
+                                + " deletes. Data streams and rollover aliases require create. upsert: the same as insert;"
+                                + " allowed only with key.ignore=true.")
                 .add(
                         TYPE,
                         ConfigDef.Type.STRING,
                         "none",
                         null,
                         Importance.LOW,
-                        "The type of a data stream, such as logs. The name TYPE-DATASET-NAMESPACE then replaces"
+                        "The data stream type, such as logs. If set, the name TYPE-DATASET-NAMESPACE replaces"
                                 + " index.name.format.")
-                .text(DATASET, Importance.LOW, "The second part of the data stream's name, if data.stream.type is set.")
+                .text(DATASET, Importance.LOW, "The DATASET part of the data stream's name. Requires data.stream.type.")
                 .add(
                         NAMESPACE,
                         ConfigDef.Type.STRING,
                         DEFAULT_NAMESPACE,
                         null,
                         Importance.LOW,
-                        "The third part of the data stream's name, if data.stream.type is set.")
+                        "The NAMESPACE part of the data stream's name. Used with data.stream.type.")
                 .list(
                         TIMESTAMP_FIELD,
                         Importance.LOW,
-                        "The fields from which a document for a data stream gets its @timestamp, if it lacks one. The"
-                                + " first of these fields that the document has is used, or else the record's timestamp.");
+                        "The fields that supply @timestamp if a data stream document lacks it. The first field"
+                                + " that is present is used. If none is, the record's timestamp is used.");
     }
 
     static WriteTarget target(OptionValues values) {

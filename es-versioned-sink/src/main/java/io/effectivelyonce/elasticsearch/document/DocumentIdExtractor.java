@@ -105,15 +105,15 @@ final class DocumentIdExtractor {
 
     private static String part(Selector selector, SelectedValue found, SinkRecord record) {
         if (!found.hasValue()) {
-            throw new RecordException("there is no document id: " + selector + " is missing or null"
-                    + selector.hint(record) + "; set " + DocumentOptions.ID_FROM + " to the selector of the id");
+            throw new RecordException("there is no document ID: " + selector + " is missing or null"
+                    + selector.hint(record) + "; set " + DocumentOptions.ID_FROM + " to the selector of the ID");
         }
         // header converters turn both 007 and 7 into the same number, so a header must be text
         Optional<String> ofColumn =
                 selector.root() == SelectorRoot.HEADER ? Optional.empty() : PrimaryKeyText.of(found.value());
         String part = ofColumn.orElseGet(() -> IdText.of(selector, found));
         if (part.isEmpty()) {
-            throw new RecordException("the document id at " + selector + " is empty; a document needs an id");
+            throw new RecordException("the document ID at " + selector + " is empty; a document needs an ID");
         }
         return part;
     }
@@ -121,12 +121,12 @@ final class DocumentIdExtractor {
     private String checked(String id) {
         if (id.length() > MAX_BYTES / MAX_BYTES_OF_A_CHAR && bytes(id) > MAX_BYTES) {
             throw new RecordException(
-                    "the document id at " + this + " has " + bytes(id) + " bytes, and the server accepts " + MAX_BYTES
-                            + " at most; set " + DocumentOptions.ID_FROM + " to a shorter id");
+                    "the document ID at " + this + " has " + bytes(id) + " bytes, and the server accepts " + MAX_BYTES
+                            + " at most; set " + DocumentOptions.ID_FROM + " to a shorter ID");
         }
         if (!Surrogates.arePaired(id)) {
-            throw new RecordException("the document id at " + this
-                    + " contains half of a surrogate pair, which is not a character: two ids could become one");
+            throw new RecordException("the document ID at " + this
+                    + " contains half of a surrogate pair, which is not a character: two IDs could become one");
         }
         return id;
     }

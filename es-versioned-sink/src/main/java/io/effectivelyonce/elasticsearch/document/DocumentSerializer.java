@@ -52,7 +52,7 @@ final class DocumentSerializer {
             line.append(format.unavailable().requireNotIn(oneLine(ConnectValues.bytes(buffer))));
         } else {
             throw new RecordException("the value is of type " + value.getClass().getSimpleName()
-                    + "; a document must be a JSON object: a struct, a map, or JSON text");
+                    + "; a document must be a JSON object: a struct, a map, or a JSON string");
         }
     }
 

@@ -252,7 +252,7 @@ public final class NumberScan {
     private RecordException refusal(MappedField field, String lost, String fittingType) {
         return new RecordException("field '" + PrintableText.of(String.join(".", path)) + "' of index " + index
                         + " is indexed as " + field.type() + ", so searches would see this number without its " + lost
-                        + ". Correct the value; or give the field the type " + fittingType
+                        + ". Correct the value; or change the field's type to " + fittingType
                         + " with move-index, as docs/guides/elasticsearch.md#move-to-a-new-index shows; or "
                         + Risk.ROUNDED_NUMBERS.howToAccept())
                 .withReason("rounded-number");

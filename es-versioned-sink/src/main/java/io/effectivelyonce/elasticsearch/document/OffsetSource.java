@@ -17,8 +17,9 @@ final class OffsetSource {
     /** This many documents take about two megabytes. */
     private static final int REMEMBERED_DOCUMENTS = 10_000;
 
-    private static final String REMEDY = "Give each topic its own index in " + DocumentOptions.INDEX + ", add topic to "
-            + DocumentOptions.ID_FROM + ", or set " + DocumentOptions.VERSION_FROM + " to a version in the records";
+    private static final String REMEDY = "Use a separate index for each topic in " + DocumentOptions.INDEX
+            + ", add topic to " + DocumentOptions.ID_FROM + ", or set " + DocumentOptions.VERSION_FROM
+            + " to a version in the records";
 
     private final Map<DocumentKey, String> topicOfDocument = new LinkedHashMap<>();
 
@@ -31,7 +32,7 @@ final class OffsetSource {
                     Reaction.FAIL,
                     "document '" + document.id() + "' of index '" + document.index() + "' comes from topics '" + other
                             + "' and '" + topic
-                            + "', whose offsets can't be compared as versions: a newer state would be refused as an older one. "
+                            + "', whose offsets can't be compared as versions: a newer state would be discarded as stale. "
                             + REMEDY);
         }
         if (topicOfDocument.size() > REMEMBERED_DOCUMENTS) {

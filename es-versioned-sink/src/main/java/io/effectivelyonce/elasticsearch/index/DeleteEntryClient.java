@@ -166,7 +166,7 @@ public final class DeleteEntryClient {
             throw new UnavailableException(response, NotReady.outage(reason));
         }
         String remedy = response.status() == 401
-                ? ": the credentials are refused; check " + credentialsKey
+                ? ": the credentials are rejected; check " + credentialsKey
                 : ". " + response.whyGatewayDenies().orElse(REMEDY);
         throw new UnavailableException(response, NotReady.forbidden(response.status(), reason + remedy));
     }

@@ -228,7 +228,7 @@ final class IndexInitializer {
             return NotReady.forbidden(
                     response.status(),
                     "index " + index + " can't be read (" + response
-                            + "): the credentials are refused, or lack the privilege view_index_metadata on it; check "
+                            + "): the credentials are rejected, or lack the privilege view_index_metadata on it; check "
                             + credentialsKey);
         }
         Optional<String> denial = response.whyGatewayDenies();
@@ -287,9 +287,8 @@ final class IndexInitializer {
             return Optional.of(NotReady.forbidden(
                     response.status(),
                     "index " + index + " can't be created (" + response
-                            + "): the credentials are refused, or lack the privilege create_index; check "
-                            + credentialsKey
-                            + ", grant it, or create the index"));
+                            + "): the credentials are rejected, or lack the privilege create_index; check "
+                            + credentialsKey + ", grant it, or create the index"));
         }
         return Optional.of(NotReady.misconfigured(
                 "index " + index + " can't be created: " + response + ", " + response.reason() + ". Correct "
@@ -330,7 +329,7 @@ final class IndexInitializer {
         }
         if (response.status() == 401) {
             return Optional.of(
-                    NotReady.forbidden(401, refusal + ": the credentials are refused; check " + credentialsKey));
+                    NotReady.forbidden(401, refusal + ": the credentials are rejected; check " + credentialsKey));
         }
         if (!rules.acceptsUnguarded()) {
             throw new ConnectException(refusal + ". Without it, the sink notices neither edited IDs or versions, nor a"

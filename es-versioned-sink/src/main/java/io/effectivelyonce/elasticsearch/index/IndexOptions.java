@@ -29,10 +29,11 @@ public final class IndexOptions {
 
     /** The end of a message that refuses a name that rolls over, for documents that are written once. */
     public static final String ROLLS_OVER =
-            "is a data stream or an alias, which can roll over. The server looks for an id only"
-                    + " in its newest index, so an event that is repeated after a rollover gets a second document. Name the index itself, or write to"
-                    + " plain indices that are named by the record's time, as in logs-${timestamp.yyyy-MM-dd}, into which a replay"
-                    + " writes the earlier events once more";
+            "is a data stream or an alias, which can roll over. The server looks for an ID only in"
+                    + " its newest index, so an event that is repeated after a rollover gets a second"
+                    + " document. Specify the index itself, or write to plain indices that are named by the"
+                    + " record's timestamp, as in logs-${timestamp.yyyy-MM-dd}, into which a replay writes the"
+                    + " earlier events once more";
 
     static final String ON_OTHER_SOURCE = "behavior.on.version.source.change";
 
@@ -50,48 +51,49 @@ public final class IndexOptions {
                 .enabledFlag(
                         CREATE,
                         Importance.MEDIUM,
-                        "Whether the sink creates a missing index before its first write. Index templates apply. Unless"
-                                + " you set this option to true, the task fails if an index with a fixed name is missing although Kafka has"
-                                + " earlier records for it.")
+                        "Whether to create a missing index before the first write. Index templates apply. Unless"
+                                + " you set this option to true explicitly, the task fails if an index with a fixed name"
+                                + " is missing while Kafka has earlier records for it.")
                 .add(
                         SETTINGS,
                         ConfigDef.Type.STRING,
                         "",
                         new JsonOptionValidator(),
                         Importance.LOW,
-                        "Settings for created indices, which override those of templates: a JSON object such as"
-                                + " {\"number_of_shards\":3}, or the path of a file with one on every worker.")
+                        "Settings for new indices, overriding index templates: a JSON object such as"
+                                + " {\"number_of_shards\":3}, or the path of a JSON file on every worker.")
                 .add(
                         MAPPING,
                         ConfigDef.Type.STRING,
                         "",
                         new JsonOptionValidator(),
                         Importance.LOW,
-                        "The mapping for created indices, which overrides that of templates field by field: a JSON object such as"
-                                + " {\"properties\":{\"name\":{\"type\":\"text\"}}}, or the path of a file with one on every worker.")
+                        "The mapping for new indices, overriding index templates field by field: a JSON object"
+                                + " such as {\"properties\":{\"name\":{\"type\":\"text\"}}}, or the path of a JSON file on"
+                                + " every worker.")
                 .add(
                         GC_DELETES,
                         ConfigDef.Type.LONG,
                         Duration.ofHours(1).toMillis(),
                         Range.atLeast(-1),
                         Importance.LOW,
-                        "The setting index.gc_deletes of created indices, in milliseconds; -1 leaves the server's"
-                                + " default. For so long, the server stops a delayed write from restoring a deleted"
-                                + " document.")
+                        "The index.gc_deletes setting for new indices, in milliseconds; -1 keeps the server's"
+                                + " default. During this period, the server prevents a delayed write from restoring a"
+                                + " deleted document.")
                 .flag(
                         SCHEMA_IGNORE,
                         Importance.LOW,
-                        "Whether to ignore the records' schema for the mapping. By default the sink adds missing fields"
-                                + " with the schema's types, unless the mapping has rules for new fields. Without a"
-                                + " schema, or with index.mapping, it adds only fields for numbers, and leaves the"
-                                + " others to dynamic mapping.")
+                        "Whether to ignore the record schema when mapping fields. By default, the sink maps"
+                                + " missing fields to the schema's types, unless the mapping has rules for new fields."
+                                + " Without a schema, or with index.mapping, it maps only numbers and leaves other fields"
+                                + " to dynamic mapping.")
                 .choice(
                         ON_OTHER_SOURCE,
                         List.of("fail", "accept"),
                         Importance.LOW,
-                        "What happens if an index got its versions from another selector than version.from. fail: the"
-                                + " task stops. accept: the sink records the new selector in the index. Use accept only"
-                                + " once, and only if every new version is higher than all versions in the index.");
+                        "How to handle an index whose versions came from a selector other than version.from."
+                                + " fail: the task fails. accept: the sink records the new selector in the index. Use"
+                                + " accept only once, and only if every new version is higher than all versions in the index.");
     }
 
     /**

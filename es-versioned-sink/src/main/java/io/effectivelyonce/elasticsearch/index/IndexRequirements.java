@@ -135,10 +135,9 @@ public record IndexRequirements(
                                     + "' (see _meta in its mapping), but this connector takes versions from '"
                                     + versionSource
                                     + "': if the new versions are lower, they would never change a document again; if they are"
-                                    + " higher, late events with a version from the old source would be lost. Write to a new"
-                                    + " index; or, if every new version is higher than all versions in the index, set "
-                                    + IndexOptions.ON_OTHER_SOURCE
-                                    + "=accept"));
+                                    + " higher, out-of-order events with a version from the old source would be lost. Write to"
+                                    + " a new index; or, if every new version is higher than all versions in the index, set "
+                                    + IndexOptions.ON_OTHER_SOURCE + "=accept"));
         }
         state.writeIndex().map(options::problems).ifPresent(problems::putAll);
         return problems;

@@ -151,7 +151,7 @@ record IndexState(String name, List<Concrete> indices) {
     Optional<String> unsafeReason(WriteTarget target) {
         if (indices.stream().anyMatch(Concrete::ofTimeSeries)) {
             return Optional.of("'" + name
-                    + "' is an index in time_series mode, which accepts no document ids; name another index");
+                    + "' is an index in time_series mode, which accepts no document IDs; specify another index");
         }
         return target.writesOnce()
                 ? Optional.empty()
@@ -161,17 +161,17 @@ record IndexState(String name, List<Concrete> indices) {
     private Optional<String> whyVersionsFail() {
         if (indices.stream().anyMatch(Concrete::ofDataStream)) {
             return Optional.of(
-                    "'" + name + "' is a data stream, which accepts no writes with versions; name an index instead");
+                    "'" + name + "' is a data stream, which accepts no writes with versions; specify an index instead");
         }
 
         if (indices.size() > 1) {
             return Optional.of("'" + name + "' is an alias of " + indices.size()
-                    + " indices, and a version protects a document within one index only; name one index instead");
+                    + " indices, and a version protects a document within one index only; specify one index instead");
         }
         if (indices.stream().anyMatch(Concrete::rollsOver)) {
-            return Optional.of(
-                    "'" + name + "' is an alias that a lifecycle policy rolls over to new indices, and a version"
-                            + " protects a document within one index only; name an index that no policy rolls over");
+            return Optional.of("'" + name
+                    + "' is an alias that a lifecycle policy rolls over to new indices, and a version protects"
+                    + " a document within one index only; specify an index that no policy rolls over");
         }
         return Optional.empty();
     }

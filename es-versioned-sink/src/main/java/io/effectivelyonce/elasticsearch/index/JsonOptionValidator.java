@@ -28,8 +28,8 @@ final class JsonOptionValidator implements ConfigDef.Validator {
             throw new ConfigException(name
                     + (inline
                             ? " is not a valid JSON object"
-                            : " doesn't name a readable file with a JSON object in UTF-8; put the file on every worker, or set the"
-                                    + " option to the JSON itself"));
+                            : " isn't the path of a readable file with a JSON object in UTF-8; put the file on every"
+                                    + " worker, or set the option to the JSON itself"));
         }
     }
 

@@ -59,8 +59,8 @@ public final class RefusedField {
             new Reason(
                     "Limit\\sof\\stotal\\sfields\\s\\[(\\d+)]",
                     in -> "the index allows no more than " + in.group(1)
-                            + " fields; raise its index.mapping.total_fields.limit, or give the"
-                            + " type flattened to objects whose field names vary with the data"),
+                            + " fields; raise its index.mapping.total_fields.limit, or use the flattened type for"
+                            + " objects whose field names vary with the data"),
             new Reason(
                     "Limit\\sof\\snested\\sfields\\s\\[(\\d+)]",
                     in -> "the index has no room for more than " + in.group(1)
@@ -75,7 +75,8 @@ public final class RefusedField {
                             + " nested objects; raise index.mapping.nested_objects.limit of the index, or map the field as an object"),
             new Reason(
                     "routing\\sis\\srequired",
-                    in -> "its routing is empty, and the mapping of the index requires one; let the producer write it"),
+                    in -> "its routing is empty, and the mapping of the index requires one; change the producer to"
+                            + " write it"),
             new Reason(
                     "Duplicate\\sfield\\s'([^']*)'",
                     in -> "field '" + in.group(1)

@@ -48,11 +48,11 @@ public final class CredentialOptions {
                         TYPE,
                         List.of("NONE", "BASIC", "BEARER", "API_KEY", "OAUTH2"),
                         Importance.HIGH,
-                        "The kind of credentials. BASIC: connection.user and connection.password. BEARER: bearer.token."
-                                + " API_KEY: api.key.value in the header api.key.name. OAUTH2: a token that is fetched"
-                                + " with client credentials or a refresh token, and replaced before it expires.")
+                        "The authentication method. BASIC: connection.user and connection.password. BEARER:"
+                                + " bearer.token. API_KEY: api.key.value in the api.key.name header. OAUTH2: a token that"
+                                + " is fetched with client credentials or a refresh token, and renewed before it expires.")
                 .text(USER, Importance.MEDIUM, "The user for auth.type=BASIC.")
-                .password(PASSWORD, Importance.MEDIUM, "The password of connection.user.")
+                .password(PASSWORD, Importance.MEDIUM, "The password for connection.user.")
                 .password(BEARER_TOKEN, Importance.MEDIUM, "The token for auth.type=BEARER.")
                 .add(
                         API_KEY_NAME,
@@ -65,10 +65,10 @@ public final class CredentialOptions {
                 .text(
                         FILE,
                         Importance.MEDIUM,
-                        "A properties file on every worker whose entries override the options with the same names:"
-                                + " connection.user, connection.password, bearer.token, api.key.value,"
-                                + " oauth2.client.id, oauth2.client.secret, oauth2.client.fields, webhook.secrets and"
-                                + " hmac.secret. It is read again when it changes.");
+                        "A properties file on every worker that can override connection.user,"
+                                + " connection.password, bearer.token, api.key.value, oauth2.client.id,"
+                                + " oauth2.client.secret, oauth2.client.fields, webhook.secrets and hmac.secret. The sink"
+                                + " reloads it when it changes.");
     }
 
     private static void oauth(OptionGroup group) {
@@ -79,21 +79,21 @@ public final class CredentialOptions {
                 "401",
                 StatusCodes.VALIDATOR,
                 Importance.LOW,
-                "Statuses of the receiver that mean that the token has expired, so that a new one is fetched. For a token that came"
-                        + " without expires_in, 403 means that too.");
+                "The HTTP statuses that indicate an expired token and trigger its renewal. For a token"
+                        + " without expires_in, 403 also does.");
     }
 
     private static void webhooks(OptionGroup group) {
         group.password(
                         WEBHOOK_SECRETS,
                         Importance.MEDIUM,
-                        "Secrets for signatures by Standard Webhooks (v1), separated by commas. Each secret is whsec_"
-                                + " followed by base64. While you replace a secret, list the new one and the old one."
-                                + " The event id is the webhook-id.")
+                        "Comma-separated secrets for Standard Webhooks (v1) signatures, each consisting of"
+                                + " whsec_ and base64. To rotate a secret, list both the new and the old one. The event ID"
+                                + " is sent as webhook-id.")
                 .choice(
                         WEBHOOK_PREFIX,
                         List.of("webhook-", "svix-"),
                         Importance.LOW,
-                        "The prefix of the signature headers; older receivers expect svix-.");
+                        "The prefix of the signature headers. Older endpoints expect svix-.");
     }
 }

@@ -116,7 +116,8 @@ public final class CredentialsValidator {
         if (isSet(HmacConfig.SECRET) && !HeaderSyntax.isName(values.text(HmacConfig.HEADER))) {
             rules.refuse(
                     HmacConfig.HEADER,
-                    "must name the header for the signature with " + HmacConfig.SECRET + ", as in X-Hub-Signature-256");
+                    "must specify the header for the signature with " + HmacConfig.SECRET
+                            + ", as in X-Hub-Signature-256");
         }
         if (values.isSet(HmacConfig.HEADER) && !isSet(HmacConfig.SECRET)) {
             rules.refuse(HmacConfig.SECRET, "is required with " + HmacConfig.HEADER);

@@ -24,18 +24,14 @@ public record HmacConfig(String header, String algorithm, String prefix, boolean
         group.text(
                         HEADER,
                         Importance.LOW,
-                        "The header for an HMAC of the body, such as X-Hub-Signature-256. Empty: none is sent.")
-                .password(SECRET, Importance.LOW, "The key of that HMAC, as text.")
+                        "The header for an HMAC of the body, such as X-Hub-Signature-256. If empty, no HMAC is sent.")
+                .password(SECRET, Importance.LOW, "The HMAC key, as a string.")
                 .text(
                         PREFIX,
                         Importance.LOW,
-                        "Text before the HMAC in its header, such as sha256= for X-Hub-Signature-256.")
-                .choice(
-                        ALGORITHM,
-                        List.of("sha256", "sha512", "sha1"),
-                        Importance.LOW,
-                        "The hash function of the HMAC.")
-                .choice(ENCODING, List.of("hex", "base64"), Importance.LOW, "How the HMAC is written in its header.");
+                        "The prefix of the HMAC in its header, such as sha256= for X-Hub-Signature-256.")
+                .choice(ALGORITHM, List.of("sha256", "sha512", "sha1"), Importance.LOW, "The HMAC hash function.")
+                .choice(ENCODING, List.of("hex", "base64"), Importance.LOW, "The encoding of the HMAC in its header.");
     }
 
     static Optional<HmacConfig> of(OptionValues values) {

@@ -27,7 +27,8 @@ public final class WebhookSecrets {
             key = Base64.getDecoder().decode(text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "contains a secret that is not valid base64; write it as the receiver shows it, with whsec_ at the start");
+                    "contains a secret that is not valid base64; write it as the endpoint shows it, with"
+                            + " whsec_ at the start");
         }
         if (key.length == 0) {
             throw new IllegalArgumentException("contains an empty secret; separate secrets with single commas");

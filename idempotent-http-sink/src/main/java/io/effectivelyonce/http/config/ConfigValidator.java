@@ -93,7 +93,7 @@ final class ConfigValidator {
             rules.refuse(
                     IdempotencyOptions.PREFIX,
                     "has no effect without a key; set " + IdempotencyOptions.HEADER
-                            + " to the header that the receiver documents");
+                            + " to the header that the endpoint documents");
         }
     }
 
@@ -142,10 +142,12 @@ final class ConfigValidator {
         if (isSearch) {
             rules.report(
                     TableOptions.RECONCILE_STATUSES,
-                    RECONCILE_URL + " looks like a search, which responds with status 200 even if it finds nothing, so"
-                            + " a lost request would count as sent. Set " + RECONCILE_TEXT + " to a text that only a"
-                            + " response with the request contains. If the address responds with 404 to a request"
-                            + " that it doesn't know, set " + TableOptions.RECONCILE_STATUSES + "=200-299 instead");
+                    RECONCILE_URL
+                            + " looks like a search, which responds with status 200 even if it finds nothing, so a"
+                            + " lost request would count as sent. Set " + RECONCILE_TEXT
+                            + " to a string that only a response with the request contains. If the address responds"
+                            + " with 404 to a request that it doesn't know, set " + TableOptions.RECONCILE_STATUSES
+                            + "=200-299 instead");
         }
     }
 }

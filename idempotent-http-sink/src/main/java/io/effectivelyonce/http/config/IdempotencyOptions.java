@@ -24,58 +24,59 @@ public final class IdempotencyOptions {
         group.text(
                         HEADER,
                         Importance.HIGH,
-                        "The header for the idempotency key, by which the receiver recognises a repeated request, such"
-                                + " as Idempotency-Key. Set it only if the receiver documents it, or a repeat takes"
-                                + " effect again.")
+                        "The header that carries the idempotency key, such as Idempotency-Key. Set it only if"
+                                + " the API supports this header. Otherwise the sink assumes that retries are safe, and"
+                                + " can cause duplicate side effects.")
                 .text(
                         BODY_FIELD,
                         Importance.MEDIUM,
-                        "The field of the body for the idempotency key, for receivers that expect it there, such as idempotency_key or"
-                                + " headers.idempotencyKey.")
+                        "The body field that carries the idempotency key, if the API expects it there, such as"
+                                + " idempotency_key or headers.idempotencyKey.")
                 .choice(
                         FORMAT,
                         List.of("bare", "quoted"),
                         Importance.LOW,
-                        "bare: the key as it is. quoted: in double quotes, as in the IETF draft; few receivers expect that."
-                                + " If you change this, every key changes.")
+                        "The format of the key. Changing it changes every key. bare: unquoted. quoted: in double"
+                                + " quotes, as in the IETF draft, which few APIs expect.")
                 .text(
                         PREFIX,
                         Importance.LOW,
-                        "Text before the event id in the key. A second connector needs it if it sends a different request for the"
-                                + " same event to the same receiver. Set it before the connector's first start, or while no"
-                                + " request is in doubt, because every key changes.")
+                        "A prefix for the event ID in the idempotency key. Set it if a second connector sends a"
+                                + " different request for the same event to the same endpoint. It changes every key, so"
+                                + " set it before the first start, or while no request is in doubt.")
                 .add(
                         MAX_LENGTH,
                         ConfigDef.Type.INT,
                         255,
                         Range.between(1, 4_096),
                         Importance.LOW,
-                        "The maximum length of a key that the receiver accepts. A longer key makes the"
-                                + " record invalid.")
+                        "The maximum key length that the endpoint accepts. A longer key makes the record invalid.")
                 .add(
                         DeliveryOptions.KEY_WINDOW,
                         ConfigDef.Type.LONG,
                         DAY,
                         Range.between(1_000, 36_500 * DAY),
                         Importance.HIGH,
-                        "How long the receiver remembers a key, in milliseconds. A key requires this option, and the id"
-                                + " of a signed webhook counts as a key only with it. A request that may have arrived"
-                                + " is sent again only within this time; after that, behavior.on.unknown decides."
-                                + " Without a delivery table, the time begins again when the task restarts, and doesn't"
-                                + " limit PUT and DELETE.")
+                        "How long the endpoint remembers an idempotency key, in milliseconds. You must set it"
+                                + " explicitly if idempotency.key.header or idempotency.key.body.field is set, except for"
+                                + " PUT and DELETE without a delivery table. A signed webhook's ID counts as a key only if"
+                                + " this option is set. A request in doubt is resent only within this window; after that,"
+                                + " behavior.on.unknown applies. Without a delivery table, the window restarts with the"
+                                + " task and doesn't limit PUT and DELETE.")
                 .add(
                         DeliveryOptions.MAX_AGE,
                         ConfigDef.Type.LONG,
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "The age beyond which a record is too old, in milliseconds by its timestamp; -1 sets no limit.");
+                        "The maximum age of a record's timestamp, in milliseconds; -1 sets no limit. See"
+                                + " behavior.on.too.old.");
         DeliveryOptions.defineEventId(group);
         TooOldBehavior.defineWithoutDefault(
                 group,
-                "What to do with a record that has no row in the delivery table and is too old by its timestamp. That"
-                        + " is one older than delivery.retention.ms or max.record.age.ms, or older than both"
-                        + " key.window.ms and all rows of the table. The default is fail. POST and PATCH without a"
-                        + " delivery table have no default.");
+                "How to handle a record that has no row in the delivery table and is outside the"
+                        + " deduplication window: older than delivery.retention.ms or max.record.age.ms, or older"
+                        + " than both key.window.ms and all rows of the table. The default is fail, but POST and"
+                        + " PATCH without a delivery table require a value.");
     }
 }

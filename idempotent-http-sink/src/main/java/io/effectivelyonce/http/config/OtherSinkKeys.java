@@ -23,7 +23,7 @@ final class OtherSinkKeys {
 
     private static final String DEAD_LETTERS = "set " + ErrorTolerance.QUEUE_OPTIONS + ", which loses no records";
     private static final String NO_RESPONSE_TOPIC =
-            "responses are not published; query the receiver, or let it call a webhook";
+            "responses are not published; query the endpoint, or let it call a webhook";
     private static final String NO_BATCHES =
             "each record is sent in its own request, because an idempotency key covers one event";
     private static final String TEMPLATE = "use " + RequestOptions.BODY + ", or a transform";
@@ -33,9 +33,9 @@ final class OtherSinkKeys {
             "put the file on every worker, and set https.ssl.keystore.location or https.ssl.truststore.location";
     private static final String JVM = "the JVM's default is used";
     private static final String OTHER_GRANT =
-            "name the grant in " + OAuthOptions.FIELDS + ", as in grant_type=refresh_token&refresh_token=TOKEN";
+            "specify the grant in " + OAuthOptions.FIELDS + ", as in grant_type=refresh_token&refresh_token=TOKEN";
     private static final String STANDARD_FIELDS = "the fields have their standard names";
-    private static final String ONE_RECEIVER = "use a separate connector for each receiver, with ";
+    private static final String ONE_RECEIVER = "use a separate connector for each endpoint, with ";
 
     /**
      * An {@code alias} gives another name for one of this sink's options. {@code ignored} takes the reason and then the

@@ -21,42 +21,41 @@ public final class ReceiverOptions {
                         16,
                         Range.between(1, 1_000),
                         Importance.MEDIUM,
-                        "The maximum number of requests that a task has in flight. Records with the same key are always"
-                                + " sent one after the other.")
+                        "The maximum number of concurrent requests per task. Records with the same key are"
+                                + " always sent sequentially.")
                 .add(
                         DeliveryOptions.RATE,
                         ConfigDef.Type.DOUBLE,
                         0.0,
                         Range.atLeast(0),
                         Importance.MEDIUM,
-                        "The maximum number of requests that a task starts in a second, such as 2 or 0.5; 0"
-                                + " sets no limit.")
+                        "The maximum number of requests per second per task, such as 2 or 0.5; 0 sets no limit.")
                 .add(
                         CONNECT_TIMEOUT,
                         ConfigDef.Type.INT,
                         30_000,
                         Range.between(1, 300_000),
                         Importance.LOW,
-                        "How long to wait for a connection, in milliseconds.")
+                        "The connection timeout, in milliseconds.")
                 .add(
                         REQUEST_TIMEOUT,
                         ConfigDef.Type.INT,
                         30_000,
                         Range.between(1, 3_600_000),
                         Importance.LOW,
-                        "How long a request may take from its start to the last byte of the response, in milliseconds. After"
-                                + " that, it is unknown whether it was processed.")
+                        "The timeout for a whole request, up to the last byte of the response, in milliseconds."
+                                + " A request that times out is in doubt.")
                 .add(
                         DeliveryOptions.BUFFERED,
                         ConfigDef.Type.INT,
                         5_000,
                         Range.between(1, 1_000_000),
                         Importance.LOW,
-                        "How many records without an outcome a task holds before it pauses its partitions.")
+                        "The number of pending records at which a task pauses its partitions.")
                 .enabledFlag(
                         ServerCheck.ENABLED,
                         Importance.LOW,
-                        "Whether validation connects to the receiver and the delivery table, and fetches a token. It"
-                                + " sends the receiver no request.");
+                        "Whether validation connects to the endpoint and the delivery table, and fetches a"
+                                + " token. It sends no request to the endpoint.");
     }
 }

@@ -25,9 +25,9 @@ final class RepeatValidator {
             rules.report(
                     KEY_WINDOW,
                     KEY_WINDOW + " is required with an idempotency key, because the sink repeats requests within that"
-                            + " time. Set it to the time for which the receiver promises to remember a key, such as "
-                            + KEY_WINDOW + "=86400000 for a day. If the receiver promises"
-                            + " nothing, remove the option for the key");
+                            + " time. Set it to the time for which the endpoint promises to remember a key, such as "
+                            + KEY_WINDOW
+                            + "=86400000 for a day. If the endpoint promises nothing, remove the option for the key");
         }
         if (hasTable && rules.areValid(CredentialOptions.FILE) && !traits.reliesOnKeys() && !values.isSet(ON_UNKNOWN)) {
             rules.refuse(
@@ -49,20 +49,23 @@ final class RepeatValidator {
         if (!values.isSet(tooOld)) {
             rules.report(
                     tooOld,
-                    tooOld + " is required without a " + TABLE + ", because nothing shows whether a record that is"
-                            + " older than " + KEY_WINDOW + " (or a day) was sent. " + tooOld + "=fail stops the task"
-                            + " at such a record, also after a long outage. " + tooOld + "=apply sends it, which can"
-                            + " repeat its effect, and overrides " + DeliveryOptions.MAX_AGE);
+                    tooOld + " is required without a " + TABLE
+                            + ", because nothing shows whether a record that is older than " + KEY_WINDOW
+                            + " (or a day) was sent. " + tooOld
+                            + "=fail fails the task at such a record, also after a long outage. " + tooOld
+                            + "=apply sends it, which can cause a duplicate side effect, and overrides "
+                            + DeliveryOptions.MAX_AGE);
         }
         if (rules.areValid(CredentialOptions.FILE) && !traits.namesKey() && !traits.signsWithinWindow()) {
             rules.reportRisk(
                     TABLE,
                     Risk.REPEATED_REQUESTS,
-                    "Without a " + TABLE + " or an idempotency key, each timeout, crash or replay can repeat the"
-                            + " effect of a request. Set " + TABLE + "=deliveries, with delivery.consumer,"
-                            + " delivery.connection.url, behavior.on.unknown and an id in event.id.from. If the receiver documents a key, you can instead set "
-                            + KEY_WINDOW
-                            + " with " + IdempotencyOptions.HEADER + ", or with webhook.secrets");
+                    "Without a " + TABLE
+                            + " or an idempotency key, each timeout, crash or replay can apply a request twice. Set "
+                            + TABLE
+                            + "=deliveries, with delivery.consumer, delivery.connection.url, behavior.on.unknown and"
+                            + " an ID in event.id.from. If the endpoint documents a key, you can instead set "
+                            + KEY_WINDOW + " with " + IdempotencyOptions.HEADER + ", or with webhook.secrets");
         }
     }
 }

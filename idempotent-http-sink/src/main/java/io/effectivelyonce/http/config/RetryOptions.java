@@ -25,58 +25,56 @@ public final class RetryOptions {
                         "200-299",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "Statuses that mean that the receiver accepted the request. An HTML page with a status"
-                                + " of 200 to 299 is a success only by a rule in response.rules. Redirects are never"
-                                + " followed; add 302 if the receiver responds with it after it has processed a request.")
+                        "The statuses that indicate success. An HTML page with a 2xx status counts as a success"
+                                + " only if a rule in response.rules says so. Redirects are never followed; add 302 if the"
+                                + " endpoint returns it after processing a request.")
                 .add(
                         RETRY,
                         ConfigDef.Type.STRING,
                         "408,409,421,423,425,429,500,502-504,506-",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "The statuses after which the same request is sent again, as codes and ranges such as"
-                                + " 404,408,500-. For the others, see"
-                                + " docs/reference/http-rules.md#what-the-sink-does-at-each-http-status.")
+                        "The statuses to retry, as codes and ranges such as 404,408,500-. For other statuses,"
+                                + " see docs/reference/http-rules.md#what-the-sink-does-at-each-http-status.")
                 .add(
                         DeliveryOptions.RULES,
                         ConfigDef.Type.STRING,
                         "",
                         ResponseRules.VALIDATOR,
                         Importance.MEDIUM,
-                        "Rules for responses that the receiver uses in its own way, such as"
+                        "Rules for responses that have an API-specific meaning, such as"
                                 + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false. Each"
-                                + " rule has a meaning, statuses, and optionally text that the response contains; the"
-                                + " first match counts. success: the request was accepted, now or earlier. retry: the"
-                                + " request was not processed, and is sent again. reject: the record is invalid. wait:"
-                                + " the receiver accepts no request at the moment, so all records wait. delay: only the"
-                                + " records with this key wait, as for a rate limit of one channel. unknown: it is"
-                                + " unknown whether the request was processed. Only the first 64 KiB of a response are"
-                                + " searched.")
+                                + " rule has a meaning, statuses and an optional string to find in the first 64 KiB of the"
+                                + " response. The first match applies. success: the request was accepted, now or earlier."
+                                + " retry: the request was not processed and is retried. reject: the record is invalid."
+                                + " wait: the endpoint is unavailable, so all records wait. delay: only records with this"
+                                + " key wait, as for a per-channel rate limit. unknown: the request is in doubt.")
                 .add(
                         DeliveryOptions.ERROR_LENGTH,
                         ConfigDef.Type.INT,
                         0,
                         Range.between(0, 16_384),
                         Importance.MEDIUM,
-                        "How many characters of the response are added to a dead letter. They may quote the record, so"
-                                + " they are left out if errors.log.enable is true.")
+                        "How many characters of the response to include in a dead letter. Responses may quote"
+                                + " the record, so they are omitted if errors.log.enable is true.")
                 .add(
                         RETRY_AFTER_MAX,
                         ConfigDef.Type.LONG,
                         600_000L,
                         Range.between(1, 24 * HOUR),
                         Importance.LOW,
-                        "The longest pause that the receiver can request with Retry-After or RateLimit, in milliseconds.")
+                        "The maximum pause that the endpoint can request with Retry-After or RateLimit, in"
+                                + " milliseconds.")
                 .add(
                         DeliveryOptions.RECORD_TIMEOUT,
                         ConfigDef.Type.LONG,
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "How long the receiver may respond to one record with errors before the record is rejected, in"
-                                + " milliseconds; -1 sets no limit. An outage doesn't count, unless other requests"
-                                + " succeed meanwhile. Even without a limit, a record is rejected if it gets status 409"
-                                + " for longer than key.window.ms, or if the receiver marks its failure as permanent.");
+                        "How long a failing record is retried before it is rejected, in milliseconds; -1 sets no"
+                                + " limit. An outage doesn't count unless other requests succeed meanwhile. Even without a"
+                                + " limit, a record is rejected if it receives status 409 for longer than key.window.ms,"
+                                + " or if the endpoint marks the failure as permanent.");
         DeliveryOptions.defineMaxAttempts(group);
     }
 }

@@ -22,61 +22,60 @@ public final class TableOptions {
         group.text(
                 DeliveryOptions.TABLE,
                 Importance.HIGH,
-                "The name of the delivery table in PostgreSQL, MySQL or MariaDB, with or without a schema; empty for no"
-                        + " table. A request that it records as sent is never repeated.");
+                "The delivery table in PostgreSQL, MySQL or MariaDB, as table or schema.table. A request"
+                        + " that is recorded there as sent is never repeated. If empty, no table is used.");
         DeliveryOptions.defineDatabase(group);
         group.list(
                         DeliveryOptions.RESPONSE_FIELDS,
                         Importance.MEDIUM,
-                        "The parts of a successful response that are stored in the column response of the delivery"
-                                + " table: fields of the JSON body, such as id or messages.0.id, and headers, such as"
-                                + " header.X-Message-Id. Each has up to 1024 characters.")
+                        "The parts of a successful response to store in the delivery table's response column:"
+                                + " JSON fields such as id or messages.0.id, and headers such as header.X-Message-Id. Each"
+                                + " is limited to 1024 characters.")
                 .flag(
                         DeliveryOptions.RESEND_REJECTED,
                         Importance.MEDIUM,
-                        "Whether a replay sends requests again that the delivery table records as rejected. That can"
+                        "Whether a replay resends requests that the delivery table records as rejected. This can"
                                 + " charge a card that was declined weeks ago.")
                 .choice(
                         DeliveryOptions.ON_UNKNOWN,
                         List.of("", "resend", "skip", "fail", "reconcile"),
                         Importance.HIGH,
-                        "What to do with a request without a valid idempotency key if it is unknown, after a crash or a"
-                                + " timeout, whether it was processed. resend: send it again, so it may take effect"
-                                + " twice. skip: don't send it again, so it may be missing. fail: stop the task."
-                                + " reconcile: ask the receiver at reconcile.url. With a delivery table, this option"
-                                + " is required unless requests have an idempotency key, in which case the default is"
-                                + " fail. Without a delivery table, only resend is possible. If this option is set, the id of a"
-                                + " signed webhook doesn't count as a key.")
+                        "How to handle a request that is in doubt after a crash or timeout and has no valid"
+                                + " idempotency key. With a delivery table, this option is required unless requests have"
+                                + " an idempotency key, in which case it defaults to fail. Without a delivery table, only"
+                                + " resend is possible. If this option is set, a signed webhook's ID doesn't count as a"
+                                + " key. resend: the request may be applied twice. skip: the request is not resent and may"
+                                + " be lost. fail: the task fails. reconcile: the sink looks the request up at reconcile.url.")
                 .password(
                         RECONCILE_URL,
                         Importance.MEDIUM,
-                        "Where the receiver shows whether it has processed a request, as in"
-                                + " https://api.example.com/mails/${header.id}. The sink sends GET with its usual"
-                                + " headers and credentials. A search that responds with 200 when it finds nothing"
-                                + " needs reconcile.delivered.text.")
+                        "The URL that reports whether a request was processed, such as"
+                                + " https://api.example.com/mails/${header.id}. The sink sends a GET request with its"
+                                + " usual headers and credentials. If the URL returns 200 even when it finds nothing, also"
+                                + " set reconcile.delivered.text.")
                 .add(
                         RECONCILE_SETTLE,
                         ConfigDef.Type.LONG,
                         60_000L,
                         ConfigDef.Range.between(0, DAY),
                         Importance.MEDIUM,
-                        "How long after a failed attempt the receiver may still process it, or not yet show it at"
-                                + " reconcile.url, in milliseconds. Only after this time does the sink believe that a"
-                                + " request wasn't processed.")
+                        "How long a failed attempt may still take to be processed and appear at reconcile.url,"
+                                + " in milliseconds. Only after this period does the sink conclude that a request wasn't"
+                                + " processed.")
                 .add(
                         RECONCILE_STATUSES,
                         ConfigDef.Type.STRING,
                         "200-299",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "The statuses with which reconcile.url says that a request was processed. The statuses 404 and"
-                                + " 410 mean that it was not. After any other status, the sink asks again.")
+                        "The statuses from reconcile.url that confirm that a request was processed. Statuses 404"
+                                + " and 410 mean that it was not. After any other status, the lookup is retried.")
                 .text(
                         RECONCILE_TEXT,
                         Importance.LOW,
-                        "Text that the response from reconcile.url contains only if the request was processed, as in"
-                                + " \"reference\":\"${header.id}\". A response without this text means that it was not."
-                                + " But after an HTML page that no rule success names, or the text of a rule that isn't"
-                                + " success or reject, the sink asks again.");
+                        "A string that reconcile.url returns only if the request was processed, such as"
+                                + " \"reference\":\"${header.id}\". A response without it means that the request was not"
+                                + " processed. The lookup is retried if the response is an HTML page that matches no"
+                                + " success rule, or contains the string of a rule other than success or reject.");
     }
 }

@@ -27,12 +27,9 @@ final class TemplateOptions {
     private TemplateOptions() {}
 
     static void define(OptionGroup group) {
-        add(group, Markup.HTML, "A Mustache template for HTML or XML, in which values are escaped.");
-        add(group, Markup.TEXT, "A Mustache template for plain text, in which values stay as they are.");
-        add(
-                group,
-                Markup.JSON,
-                "A Mustache template for a JSON value, such as a list whose fields have other names than in the record.");
+        add(group, Markup.HTML, "A Mustache template for HTML or XML. Values are escaped.");
+        add(group, Markup.TEXT, "A Mustache template for plain text. Values are not escaped.");
+        add(group, Markup.JSON, "A Mustache template for a JSON value, such as a list with renamed fields.");
         FormatOptions.define(group);
     }
 
@@ -40,7 +37,7 @@ final class TemplateOptions {
         group.text(
                 markup.option(),
                 Importance.MEDIUM,
-                documentation + " Its result is placed where request.body has ${" + markup.option() + "}.");
+                documentation + " The result replaces ${" + markup.option() + "} in request.body.");
     }
 
     /** Returns all options whose text is filled with values of the record. */
@@ -75,7 +72,7 @@ final class TemplateOptions {
                 rules.reportRisk(
                         option,
                         Risk.LITERAL_PLACEHOLDERS,
-                        option + " has a tag with {{, which is sent as it stands; write ${value.name} for {{name}}");
+                        option + " has a tag with {{, which is sent literally; write ${value.name} for {{name}}");
             }
             foreignPlaceholders(option, values.text(option)).check(option, values.text(option), rules);
         }

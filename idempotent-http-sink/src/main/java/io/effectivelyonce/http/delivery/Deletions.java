@@ -51,9 +51,10 @@ final class Deletions {
                 AttemptOutcome.UNRESOLVED,
                 result.cause(),
                 "status " + result.cause()
-                        + " in response to a DELETE. The record counts as a duplicate once another request succeeds, or once the"
-                        + " receiver's header Allow shows that it accepts DELETE at this address. If neither happens, check "
-                        + RequestOptions.URL + "; if that address is right, set " + DeliveryOptions.RULES
+                        + " in response to a DELETE. The record counts as a duplicate once another request"
+                        + " succeeds, or once the endpoint's header Allow shows that it accepts DELETE at this"
+                        + " address. If neither happens, check " + RequestOptions.URL
+                        + "; if that address is right, set " + DeliveryOptions.RULES
                         + "=success:404,410 until all deletions are done");
         client.ask(
                 "OPTIONS",
@@ -62,8 +63,9 @@ final class Deletions {
                 exchange -> {
                     if (allowsDelete(exchange.result())) {
                         proved(now);
-                        String message = "the receiver accepts DELETE at this address, so the request is sent again to"
-                                + " confirm status " + result.cause();
+                        String message =
+                                "the endpoint accepts DELETE at this address, so the request is sent again to confirm status "
+                                        + result.cause();
                         then.accept(AttemptResult.of(AttemptOutcome.UNRESOLVED, result.cause(), message)
                                 .atOnceIf(true));
                     } else {

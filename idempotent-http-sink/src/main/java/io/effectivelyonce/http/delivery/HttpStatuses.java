@@ -34,13 +34,13 @@ public final class HttpStatuses implements Statuses {
 
     @Override
     public String repeatedRefusal(String lastMessage) {
-        return "the receiver refuses the request repeatedly (" + lastMessage
-                + "); compare the record with what the receiver's API expects";
+        return "the endpoint rejects the request repeatedly (" + lastMessage
+                + "); compare the record with what the endpoint's API expects";
     }
 
     @Override
     public String cautionIfUnknown() {
-        return ". Decide about every unknown request before you add an idempotency key, or the sink repeats it under a key"
-                + " that the receiver has never seen";
+        return ". Resolve every request in doubt before you add an idempotency key. Otherwise the sink"
+                + " repeats it under a key that the endpoint has never seen";
     }
 }

@@ -80,7 +80,7 @@ final class Reconciliation {
                         AttemptOutcome.DELAYED,
                         CAUSE,
                         TableOptions.RECONCILE_URL
-                                + " doesn't know the request, but the receiver may be working on it until "
+                                + " doesn't know the request, but the endpoint may be working on it until "
                                 + TableOptions.RECONCILE_SETTLE + " is over"));
             }
         });
@@ -115,11 +115,11 @@ final class Reconciliation {
                         AttemptOutcome.UNRESOLVED,
                         CAUSE,
                         TableOptions.RECONCILE_URL
-                                + " doesn't know the request, but it hasn't reported any other request as"
-                                + " delivered either, so it may be the wrong address; check this address and "
+                                + " doesn't know the request, but it hasn't reported any other request as delivered"
+                                + " either, so it may be the wrong address; check this address and "
                                 + TableOptions.RECONCILE_TEXT
-                                + ", or ask the receiver, and then set the status of the event in the delivery table to"
-                                + " sent or to not_done")
+                                + ", or check with the endpoint, and then set the status of the event in the delivery"
+                                + " table to sent or to not_done")
                 .waitingFor(WaitCause.OTHER);
     }
 
@@ -204,11 +204,11 @@ final class Reconciliation {
         int status = response.status();
         String body = response.isComplete()
                 ? ""
-                : " and a body that breaks off or has more than " + ReceiverClient.MAX_RESPONSE_BYTES + " bytes";
+                : " and a body that is truncated or has more than " + ReceiverClient.MAX_RESPONSE_BYTES + " bytes";
         String remedy = mayBeMaintenancePage(response, query)
-                ? "it may be a maintenance page or another failure. If it is the receiver's usual answer, begin "
+                ? "it may be a maintenance page or another failure. If it is the endpoint's usual" + " response, begin "
                         + DeliveryOptions.RULES + " with success:" + status
-                        + ":TEXT, with a text that only such answers contain, so that "
+                        + ":TEXT, with a string that only such responses contain, so that "
                         + TableOptions.RECONCILE_TEXT + " decides"
                 : "check this address and the credentials";
         // A query that fails says nothing about the record.

@@ -97,10 +97,10 @@ public final class RequestSender implements Sender<DeliveryRequest> {
                         failed.accept(AttemptResult.of(
                                 AttemptOutcome.PAUSED,
                                 status == 0 ? "none" : Integer.toString(status),
-                                "the receiver is still unavailable: an OPTIONS request gets "
+                                "the endpoint is still unavailable: an OPTIONS request gets "
                                         + (status == 0 ? "no response" : "status " + status)
-                                        + ". If the receiver never responds to OPTIONS requests,"
-                                        + " restart the task when the receiver is available again"));
+                                        + ". If the endpoint never responds to OPTIONS requests, restart the task when the"
+                                        + " endpoint is available again"));
                     } else {
                         ready.run();
                     }
@@ -140,9 +140,10 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         }
         if (delivery.rememberIfFirst(Delivery.Once.OTHER_BODY)) {
             LOG.warn(
-                    "{}: the sink sends the stored body of an earlier attempt, which the receiver may have processed,"
-                            + " although the record now gives another body. If the record or the template was corrected,"
-                            + " this request lacks the correction; see docs/reference/http-rules.md#correct-a-request-that-is-in-doubt",
+                    "{}: the sink sends the stored body of an earlier attempt, which the endpoint may have"
+                            + " processed, although the record now produces another body. If the record or the"
+                            + " template was corrected, this request lacks the correction; see"
+                            + " docs/reference/http-rules.md#correct-a-request-that-is-in-doubt",
                     delivery);
         }
         return current.withBody(earlier);
@@ -193,8 +194,8 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         String cause = Integer.toString(status);
         ResponseClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
         if (ReceiverClient.hasBrokenOff(response) && rules.lacksTextOfFirstRule(status, body.get())) {
-            String message = "status " + status + ", with a body that broke off or stalled before "
-                    + DeliveryOptions.RULES + " could judge it";
+            String message = "status " + status + ", with a body that was truncated or stalled before "
+                    + DeliveryOptions.RULES + " could be applied";
             boolean mayBeDone = meaning.outcome().isSuccess() || meaning.mayBeDone() || rules.mayMeanProcessed(status);
             AttemptOutcome retried = ResponseClassifier.whenRetried(status);
             AttemptResult unjudged = mayBeDone
@@ -213,8 +214,9 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         }
         String message = switch (meaning.outcome()) {
             case INVALID ->
-                "the receiver refuses the request (status " + status
-                        + "), and by the configured rules the record is invalid; compare it with what the receiver's API expects";
+                "the endpoint rejects the request (status " + status
+                        + "), and by the configured rules the record is invalid; compare it with what the"
+                        + " endpoint's API expects";
             default ->
                 "status " + status + explanation(request.uri(), response) + ResponseClassifier.remedy(status, body);
         };
@@ -243,7 +245,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         String cause = Integer.toString(response.status());
         if (HtmlPages.isUndecided(response)) {
             String message =
-                    "status " + cause + ", with a body that broke off or stalled, and may be a maintenance page";
+                    "status " + cause + ", with a body that was truncated or stalled, and may be a maintenance page";
             return Optional.of(AttemptResult.inDoubt(AttemptOutcome.FAILED, cause, message));
         }
         return HtmlPages.isPage(response)

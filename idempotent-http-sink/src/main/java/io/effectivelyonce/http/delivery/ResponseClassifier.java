@@ -137,7 +137,7 @@ final class ResponseClassifier {
             return "; by " + DeliveryOptions.RULES + " or success.status.codes, this response is not a success";
         }
         if (status == 407) {
-            return "; the proxy refuses its login, so check http.proxy.user and http.proxy.password";
+            return "; the proxy rejects its credentials, so check http.proxy.user and http.proxy.password";
         }
         if (CertificateRejection.matches(status, body)) {
             return "; the server requires a client certificate that it trusts, so check https.ssl.keystore.location";
@@ -145,8 +145,7 @@ final class ResponseClassifier {
         return CREDENTIALS.contains(status) || CONFIGURATION.contains(status)
                 ? "; check the credentials, " + RequestOptions.URL + " and " + RequestOptions.METHOD
                         + ". If this status means that the record is invalid, add reject:" + status + ":TEXT to "
-                        + DeliveryOptions.RULES
-                        + ", with a text that only those responses contain"
+                        + DeliveryOptions.RULES + ", with a string that only those responses contain"
                 : "";
     }
 

@@ -51,15 +51,13 @@ final class RequestIds {
         String key = idempotency.prefix() + eventId.orElseThrow();
         if (key.length() > idempotency.maxLength()) {
             throw new RecordException(
-                    "the idempotency key has " + key.length() + " characters, and the receiver accepts at most "
+                    "the idempotency key has " + key.length() + " characters, and the endpoint accepts at most "
                             + idempotency.maxLength() + " (" + IdempotencyOptions.MAX_LENGTH
-                            + "); it is never truncated, because two keys could become the same. Use a shorter id or prefix");
+                            + "); it is never truncated, because two keys could become the same. Use a shorter ID or prefix");
         }
         if (signed && key.indexOf('.') >= 0) {
-            throw new RecordException(
-                    "the event id has a dot, which a signed webhook-id must not contain, because dots separate the"
-                            + " parts of the signed text; set " + EventIdOptions.FROM
-                            + " to an id without dots");
+            throw new RecordException("the event ID has a dot, which a signed webhook-id must not contain, because dots"
+                    + " separate the parts of the signed text; set " + EventIdOptions.FROM + " to an ID without dots");
         }
         return Optional.of(key);
     }

@@ -76,8 +76,9 @@ public final class UrlTemplate {
                     + " connection.password, or another kind of credentials");
         }
         if (authority.indexOf('$') >= 0 || authority.indexOf('{') >= 0) {
-            throw new IllegalArgumentException("has a selector in its host or port; these are fixed, so that records"
-                    + " can't choose the server. Use a separate connector for each receiver");
+            throw new IllegalArgumentException(
+                    "has a selector in its host or port; these are fixed, so that records can't choose the"
+                            + " server. Use a separate connector for each endpoint");
         }
         URI origin;
         try {
@@ -88,8 +89,8 @@ public final class UrlTemplate {
         if (origin.getHost() == null) {
             throw new IllegalArgumentException(
                     authority.indexOf('_') >= 0
-                            ? "names a host with '_', which Java refuses to connect to, because host names must not contain it;"
-                                    + " give the host another name (in Docker: a network alias), or use its address"
+                            ? "has a host name with '_', which Java refuses to connect to, because host names must not"
+                                    + " contain it; rename the host (in Docker: a network alias), or use its address"
                             : "has an invalid host or port");
         }
         if (origin.getPort() == 0 || origin.getPort() > 65_535) {

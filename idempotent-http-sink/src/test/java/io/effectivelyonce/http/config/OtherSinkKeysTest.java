@@ -125,7 +125,7 @@ class OtherSinkKeysTest {
                 "regex.patterns | a | request.body",
                 "connection.disallow.private.ips | true | the host is fixed",
                 "csfle.enabled | true | converter",
-                "apis.num | 1 | a separate connector for each receiver",
+                "apis.num | 1 | a separate connector for each endpoint",
                 "api1.http.request.method | POST | request.method",
                 "api1.forward.kafka.headers | true | ${header.NAME?}",
                 "connect.http.endpoint | https://x/{{value.id}}/{{key}} | http.api.url ({{value.id}} is ${value.id}, {{key}} is ${key})",

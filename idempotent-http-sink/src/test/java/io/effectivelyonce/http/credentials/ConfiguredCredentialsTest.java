@@ -277,7 +277,7 @@ class ConfiguredCredentialsTest {
                 "404 | secret | status 404; check the address",
                 "400 | <title>400 No required SSL certificate was sent | ssl.keystore.location",
                 "400 | {\"error\":\"invalid_scope\",\"error_description\":\"p+ss\"} | invalid_scope; check oauth2.client.scope",
-                "503 | secret | it is busy or fails",
+                "503 | secret | it is busy or failing",
             })
     void requestsWaitAfterAResponseWithoutATokenAndItsBodyIsNotShown(int status, String answer, String message) {
         this.status = status;

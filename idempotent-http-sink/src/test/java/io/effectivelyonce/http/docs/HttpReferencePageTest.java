@@ -19,7 +19,7 @@ class HttpReferencePageTest {
 
             Set `connector.class` to `CLASS`.
             [The guide](../guides/http.md) has a complete configuration, and [the rules](http-rules.md) cover rare cases.
-            Options and messages call your service the receiver.
+            Options and messages call your service the endpoint.
             You can also [migrate a configuration of Confluent's or Aiven's sink](../guides/migrating.md#from-another-http-sink).
 
             """.replace("CLASS", IdempotentHttpSinkConnector.class.getName());

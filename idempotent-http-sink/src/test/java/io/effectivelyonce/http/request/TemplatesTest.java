@@ -202,7 +202,7 @@ class TemplatesTest {
         assertThatThrownBy(() ->
                         body(ORDER, Map.of("request.body", "\"${template.json}\"", "template.json", "[{{sizes}}]")))
                 .isInstanceOf(RecordException.class)
-                .hasMessageContaining("doesn't give valid JSON");
+                .hasMessageContaining("doesn't produce valid JSON");
     }
 
     @Test

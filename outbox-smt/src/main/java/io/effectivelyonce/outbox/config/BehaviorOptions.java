@@ -62,13 +62,12 @@ public final class BehaviorOptions {
                         INVALID_ROW,
                         OnInvalidRow.FAIL,
                         Importance.HIGH,
-                        "What happens to a row that can't become an event."
-                                + " fail: the task stops; with errors.tolerance=all Connect drops the row instead."
-                                + " drop: it is logged as an error."
-                                + " quarantine: it is sent to " + QUARANTINE_TOPIC
-                                + ", unless its key or payload exceeds " + OutboxOptions.MAX_BYTES
-                                + "; such a row is handled as with fail."
-                                + " With drop and quarantine the aggregate's later events are sent without this one.")
+                        "How to handle a row that can't be converted to an event. With drop and quarantine, the"
+                                + " aggregate's later events are published without this one. fail: the task fails, but"
+                                + " with errors.tolerance=all Connect drops the row instead. drop: the row is logged as an"
+                                + " error. quarantine: the row is sent to " + QUARANTINE_TOPIC
+                                + ", or handled as with fail if its key or payload exceeds " + OutboxOptions.MAX_BYTES
+                                + ".")
                 .add(
                         QUARANTINE_TOPIC,
                         ConfigDef.Type.STRING,
@@ -76,41 +75,41 @@ public final class BehaviorOptions {
                         new CrossOptionValidator(
                                 ParsingValidator.of("a valid topic name", BehaviorOptions::requireTopic)),
                         Importance.MEDIUM,
-                        "Topic for invalid rows. A record has the event's key and payload, the reason in the headers"
-                                + " outbox.fault.*, and the event's other columns in outbox.row.COLUMN. A column is left"
-                                + " out and logged if the record would exceed half of "
+                        "The topic for invalid rows. Each record has the event's key and payload, the reason in"
+                                + " the outbox.fault.* headers, and the other columns in outbox.row.COLUMN headers. A"
+                                + " column is omitted and logged if the record would exceed half of "
                                 + OutboxOptions.MAX_BYTES
-                                + ". If that is unset, no column is left out,"
-                                + " and a row that needs more than 768 KiB for them fails the task.")
+                                + ". If that option is unset, no column is omitted, and columns that need more than 768"
+                                + " KiB fail the task.")
                 .choice(
                         UPDATE,
                         OnUpdate.WARN,
                         Importance.MEDIUM,
-                        "What happens to an update of an outbox row. warn: it is dropped with a warning."
-                                + " error: it is dropped and logged as an error. fatal: the task stops.")
+                        "How to handle an update of an outbox row. warn: it is dropped with a warning. error: it"
+                                + " is dropped and logged as an error. fatal: the task fails.")
                 .choice(
                         SNAPSHOT,
                         OnSnapshot.ROUTE,
                         Importance.MEDIUM,
-                        "What happens to a row that a snapshot reads. route: it is published. drop: it is left out."
-                                + " fail: the task stops. A new snapshot reads every row again that is still in the table.")
+                        "How to handle a row from a snapshot. Each new snapshot rereads every row that is still"
+                                + " in the table. route: it is published. drop: it is dropped. fail: the task fails.")
                 .choice(
                         DELETE,
                         OnDelete.DROP,
                         Importance.LOW,
-                        "What happens to the delete of an outbox row. drop: it is left out. fail: the task stops.")
+                        "How to handle the deletion of an outbox row. drop: it is dropped. fail: the task fails.")
                 .choice(
                         TRUNCATE,
                         OnTruncate.FAIL,
                         Importance.LOW,
-                        "What happens to a truncate of the outbox table. fail: the task stops. drop: it is left out.")
+                        "How to handle a TRUNCATE of the outbox table. fail: the task fails. drop: it is dropped.")
                 .choice(
                         OTHER_TABLE,
                         OnOtherTable.PASS,
                         Importance.LOW,
-                        "What happens to a change of a table that " + OutboxOptions.TABLES
-                                + " doesn't name, including its flattened rows and tombstones."
-                                + " pass: it is sent unchanged. drop: it is left out. fail: the task stops.");
+                        "How to handle changes from tables that don't match " + OutboxOptions.TABLES
+                                + ", including flattened rows and tombstones. pass: they pass through unchanged. drop:"
+                                + " they are dropped. fail: the task fails.");
     }
 
     private static void requireTopic(String name) {

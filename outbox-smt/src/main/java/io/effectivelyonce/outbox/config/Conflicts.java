@@ -32,7 +32,7 @@ public final class Conflicts {
 
         rules.ifSet(PARTITION_BY).requires(PARTITION_COUNT, "set it to the number of partitions of the topics");
         rules.ifEquals(BehaviorOptions.INVALID_ROW, "quarantine")
-                .requires(BehaviorOptions.QUARANTINE_TOPIC, "it must name a topic");
+                .requires(BehaviorOptions.QUARANTINE_TOPIC, "it must specify a topic");
         rules.parse(ROUTE_REPLACEMENT, replacement -> RegexOption.requireGroups(replacement, values.text(ROUTE_REGEX)));
         checkPlacement(values, rules);
         HeaderNameValidator.check(parsed, rules);

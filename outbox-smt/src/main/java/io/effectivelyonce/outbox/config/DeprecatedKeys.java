@@ -25,23 +25,23 @@ public final class DeprecatedKeys {
                         null,
                         ChoiceValidator.of(BehaviorOptions.OnUpdate.class),
                         Importance.LOW,
-                        "The name that table.op.invalid.behavior had in Debezium 1.x.")
+                        "The Debezium 1.x name of table.op.invalid.behavior.")
                 .add(
                         EXPAND,
                         ConfigDef.Type.BOOLEAN,
                         null,
                         null,
                         Importance.LOW,
-                        "The name that table.expand.json.payload had in Debezium 1.x.")
-                .name(PAYLOAD_ID, null, Importance.LOW, "The name that table.field.event.key had in Debezium 1.x.")
+                        "The Debezium 1.x name of table.expand.json.payload.")
+                .name(PAYLOAD_ID, null, Importance.LOW, "The Debezium 1.x name of table.field.event.key.")
                 .add(
                         ERROR_ON_MISSING,
                         ConfigDef.Type.BOOLEAN,
                         null,
                         null,
                         Importance.LOW,
-                        "The form that table.field.additional.missing had in Debezium"
-                                + " 2.5 to 3.5: true means error, and false means ignore.");
+                        "The form of table.field.additional.missing in Debezium 2.5 to 3.5: true means error,"
+                                + " and false means ignore.");
     }
 
     /** The options under their current names. Refuses an option that has different values under two names. */

@@ -30,7 +30,7 @@ public final class IgnoredKeys {
                 key,
                 null,
                 Importance.LOW,
-                "An option of EventRouter, which is ignored because this transform writes no spans."));
+                "An EventRouter option that is ignored, because this transform creates no spans."));
     }
 
     /** Refuses a misspelt option, and logs the other keys without effect. */

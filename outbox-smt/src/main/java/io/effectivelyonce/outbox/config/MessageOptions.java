@@ -16,17 +16,15 @@ final class MessageOptions {
                         null,
                         RegexOption.listOf("regular expressions for prefixes, separated by commas", 0),
                         Importance.MEDIUM,
-                        "Prefixes of logical messages (pg_logical_emit_message) that contain outbox rows, as regular"
-                                + " expressions that match the whole prefix. The content is a JSON object with the"
-                                + " outbox's columns, whose payload may be a nested document. Other messages are handed"
-                                + " on unchanged.")
+                        "The prefixes of logical messages (pg_logical_emit_message) that contain outbox rows, as"
+                                + " regular expressions that match the whole prefix. A message is a JSON object of outbox"
+                                + " columns; its payload may be a nested document. Other messages pass through unchanged.")
                 .choice(
                         OutboxOptions.BEHAVIOR_ON_NONTRANSACTIONAL,
                         LogicalMessageOutbox.OnNonTransactional.REFUSE,
                         Importance.MEDIUM,
-                        "What happens to a logical message with an outbox row if it is non-transactional, and so"
-                                + " delivered even if the transaction was rolled back."
-                                + " refuse: it is an invalid row, see " + BehaviorOptions.INVALID_ROW + "."
-                                + " route: it is published. drop: it is left out.");
+                        "How to handle an outbox row in a non-transactional logical message, which is delivered"
+                                + " even if the transaction rolls back. refuse: the row is invalid; see "
+                                + BehaviorOptions.INVALID_ROW + ". route: it is published. drop: it is dropped.");
     }
 }

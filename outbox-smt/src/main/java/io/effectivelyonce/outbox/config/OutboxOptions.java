@@ -89,51 +89,50 @@ public final class OutboxOptions {
                         EVENT_ID,
                         "id",
                         Importance.LOW,
-                        "Column with the event id. It becomes the header 'id', with its own type.")
+                        "The event ID column. It becomes the 'id' header and keeps its type.")
                 .add(
                         EVENT_KEY,
                         ConfigDef.Type.STRING,
                         "aggregateid",
                         new ConfigDef.NonNullValidator(),
                         Importance.LOW,
-                        "Column that becomes the record key, with its own type. A field of a JSON column, such as"
-                                + " payload.orderId, becomes a key of text; a row without that field is invalid. If this is"
-                                + " empty, records have no key, so the events of an aggregate lose their order.")
+                        "The column that becomes the record key, keeping its type. A JSON field, such as"
+                                + " payload.orderId, becomes a string key, and a row without that field is invalid. If"
+                                + " empty, records have no key, so an aggregate's events lose their order.")
                 .name(
                         EVENT_TYPE,
                         "type",
                         Importance.LOW,
-                        "Column with the event type. It is read only for CloudEvents, or if " + TYPE_HEADER
-                                + " is set.")
-                .name(EVENT_PAYLOAD, "payload", Importance.LOW, "Column that becomes the value.")
+                        "The event type column. It is read only for CloudEvents, or if " + TYPE_HEADER + " is set.")
+                .name(EVENT_PAYLOAD, "payload", Importance.LOW, "The column that becomes the record value.")
                 .name(
                         EVENT_TIMESTAMP,
                         null,
                         Importance.MEDIUM,
-                        "Column with the record's timestamp: a timestamp with or without time zone, or"
-                                + " a number of milliseconds. If this option is unset or the column is null, the"
-                                + " record gets the time at which the connector processed the change.")
+                        "The column for the record timestamp: a timestamp with or without time zone, or epoch"
+                                + " milliseconds. If this option is unset or the column is null, the time at which the"
+                                + " connector processed the change is used.")
                 .add(
                         TIMESTAMP_MAX_AHEAD,
                         ConfigDef.Type.LONG,
                         UNLIMITED,
                         ConfigDef.Range.atLeast(-1),
                         Importance.LOW,
-                        "How far a timestamp may be ahead of the worker's clock, in milliseconds; -1 for no limit. A"
-                                + " later row is invalid. Set it to the brokers' message.timestamp.after.max.ms, beyond"
-                                + " which an event would stop the task.")
+                        "How far a timestamp may be ahead of the worker's clock, in milliseconds; -1 sets no"
+                                + " limit. A later timestamp makes the row invalid. Set it to the brokers'"
+                                + " message.timestamp.after.max.ms, beyond which an event would fail the task.")
                 .name(
                         EVENT_SCHEMA_VERSION,
                         null,
                         Importance.LOW,
-                        "Column with the version of the value's schema. Used only if a column is placed in the envelope.")
+                        "The column with the value's schema version. Used only if a column is placed in the envelope.")
                 .name(
                         EVENT_VERSION,
                         null,
                         Importance.HIGH,
-                        "Column with the aggregate's version, which increases with every change: a whole number, 0 or"
-                                + " more. Any other value makes the row invalid. It becomes the header "
-                                + VERSION_HEADER + ".")
+                        "The column with the aggregate version, a non-negative integer that increases with every"
+                                + " change. It becomes the header in " + VERSION_HEADER
+                                + ". Any other value makes the row invalid.")
                 .add(
                         PLACEMENT,
                         ConfigDef.Type.LIST,
@@ -146,8 +145,8 @@ public final class OutboxOptions {
                         MISSING,
                         MissingColumnBehavior.ERROR,
                         Importance.MEDIUM,
-                        "What happens if the table doesn't have a column of " + PLACEMENT
-                                + ". error: the row is invalid. ignore: the event is sent without it.")
+                        "How to handle a column in " + PLACEMENT
+                                + " that the table lacks. error: the row is invalid. ignore: the event is sent without it.")
                 .add(
                         TABLES,
                         ConfigDef.Type.LIST,
@@ -155,52 +154,52 @@ public final class OutboxOptions {
                         RegexOption.listOf(
                                 "regular expressions for schema.table, separated by commas", Pattern.CASE_INSENSITIVE),
                         Importance.MEDIUM,
-                        "The outbox tables, as case-insensitive regular expressions that match the whole name"
-                                + " schema.table (database.table if the database has no schemas). If unset, every table"
-                                + " of the connector is an outbox.");
+                        "The outbox tables, as case-insensitive regular expressions that match the whole of"
+                                + " schema.table (database.table if the database has no schemas). If unset, every captured"
+                                + " table is an outbox.");
     }
 
     private static void json(OptionGroup group) {
         group.flag(
                         EXPAND,
                         Importance.MEDIUM,
-                        "Whether a JSON object or array in the payload is expanded to a value with an inferred schema."
-                                + " It stays text if it is invalid or fits no schema, as when an array mixes types. The"
-                                + " row is invalid if a FLOAT64 would round one of its numbers.")
+                        "Whether to expand a JSON object or array payload to a value with an inferred schema. It"
+                                + " remains a string if it is invalid or fits no schema, as when an array mixes types. The"
+                                + " row is invalid if FLOAT64 would round one of its numbers.")
                 .choice(
                         EXPANSION_FORM,
                         JsonExpansion.Form.SCHEMA,
                         Importance.MEDIUM,
-                        "The form of an expanded payload. schema: a struct or an array with an inferred schema."
-                                + " schemaless: maps and lists, for JsonConverter with schemas.enable=false. That form"
-                                + " keeps nulls and empty or mixed arrays, and leaves a payload as text if a number"
+                        "The form of an expanded payload. schema: a struct or array with an inferred schema."
+                                + " schemaless: maps and lists, for JsonConverter with schemas.enable=false. This form"
+                                + " keeps nulls and empty or mixed arrays, and leaves the payload a string if a number"
                                 + " would be rounded.")
                 .choice(
                         JSON_NULL,
                         JsonSchemaBuilder.NullField.IGNORE,
                         Importance.LOW,
-                        "What happens to a JSON field that is null. ignore: it is left out."
-                                + " optional_bytes: it is kept as a null of that type.")
+                        "How to handle a null JSON field. ignore: it is omitted. optional_bytes: it is kept as a"
+                                + " null of that type.")
                 .choice(
                         JSON_EMPTY_ARRAY,
                         JsonSchemaBuilder.EmptyArray.IGNORE,
                         Importance.LOW,
-                        "What happens to a JSON field that is an empty array. ignore: it is left out."
-                                + " optional_string: it is kept as an array of that type.")
+                        "How to handle an empty JSON array. ignore: it is omitted. optional_string: it is kept"
+                                + " as an array of that type.")
                 .choice(
                         JSON_MIXED_NUMBERS,
                         JsonShape.MixedNumbers.TEXT,
                         Importance.LOW,
-                        "What happens if the numbers of a JSON array, or of one field in its objects, need different types, as 10"
-                                + " and 2.5 do. text: the payload isn't expanded. widen: all get the widest type; the payload"
-                                + " stays text only if that would round a whole number.")
+                        "How to handle numbers of different types, such as 10 and 2.5, in a JSON array or in one"
+                                + " field of its objects. text: the payload isn't expanded. widen: all are converted to"
+                                + " the widest type; the payload remains a string only if that would round an integer.")
                 .choice(
                         FIELD_NAMES,
                         FieldNameAdjuster.NONE,
                         Importance.LOW,
-                        "How names of JSON fields are converted to names in the schema. none: they stay as they are."
-                                + " avro: characters that Avro doesn't allow become _."
-                                + " avro_unicode: those characters become their codes.");
+                        "How JSON field names are adjusted for the schema. none: they are unchanged. avro:"
+                                + " characters that Avro doesn't allow become _. avro_unicode: those characters become"
+                                + " Unicode escapes.");
     }
 
     private static void routing(OptionGroup group) {
@@ -208,53 +207,51 @@ public final class OutboxOptions {
                         ROUTE_BY,
                         "aggregatetype",
                         Importance.HIGH,
-                        "Text column whose value determines the topic. The table needs none if " + ROUTE_REPLACEMENT
-                                + " is a constant and " + ROUTE_REGEX + " is not set.")
+                        "The text column that determines the topic. The table doesn't need it if " + ROUTE_REPLACEMENT
+                                + " is a constant and " + ROUTE_REGEX + " is unset.")
                 .add(
                         ROUTE_REGEX,
                         ConfigDef.Type.STRING,
                         ANY_ROUTE,
                         RegexOption.VALIDATOR,
                         Importance.LOW,
-                        "Regular expression for the whole value of the column that " + ROUTE_BY
-                                + " names. A value that doesn't match is used as the topic itself.")
+                        "A regular expression that matches the whole value of the " + ROUTE_BY
+                                + " column. A value that doesn't match is itself used as the topic.")
                 .add(
                         ROUTE_REPLACEMENT,
                         ConfigDef.Type.STRING,
                         "outbox.event.${routedByValue}",
                         new CrossOptionValidator("groups that " + ROUTE_REGEX + " has", (key, any) -> {}),
                         Importance.HIGH,
-                        "The topic, with the groups of the regular expression as $1 or ${name}.")
+                        "The topic name. Refer to groups of the regular expression as $1 or ${name}.")
                 .flag(
                         TOMBSTONE,
                         Importance.HIGH,
-                        "Whether an empty payload (null, blank text or no bytes) becomes a tombstone.")
+                        "Whether an empty payload (null, a blank string or zero bytes) becomes a tombstone.")
                 .name(
                         PARTITION_BY,
                         null,
                         Importance.LOW,
-                        "Column whose hash determines the partition, as in Kafka's default partitioner if it were the"
-                                + " key. Events with the same value keep their order, whatever their keys are."
-                                + " Requires " + PARTITION_COUNT
-                                + ".")
+                        "The column that is hashed to select the partition, as Kafka's default partitioner"
+                                + " hashes a key. Events with the same value keep their order, regardless of their keys."
+                                + " Requires " + PARTITION_COUNT + ".")
                 .add(
                         PARTITION_COUNT,
                         ConfigDef.Type.INT,
                         null,
                         new CrossOptionValidator(ConfigDef.Range.atLeast(1)),
                         Importance.LOW,
-                        "The number of partitions of the events' topics, which must be the same for all of them."
-                                + " Changing it moves aggregates to other partitions. A row that names a partition"
-                                + " beyond it is invalid, instead of blocking all later events.")
+                        "The partition count of the event topics, which must be the same for all of them."
+                                + " Changing it moves aggregates to other partitions. A row that specifies a partition out"
+                                + " of range is invalid, instead of blocking all later events.")
                 .add(
                         MAX_BYTES,
                         ConfigDef.Type.LONG,
                         UNLIMITED,
                         ConfigDef.Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "The maximum size of an event in bytes, before the converter adds quotation marks or schemas;"
-                                + " -1 for no limit. A larger event makes the row invalid. Set it slightly below the"
-                                + " producer's max.request.size and the topics' max.message.bytes, whose errors don't"
-                                + " name the row.");
+                        "The maximum event size in bytes, before the converter adds quotes or schemas; -1 sets"
+                                + " no limit. A larger event makes the row invalid. Set it slightly below the producer's"
+                                + " max.request.size and the topics' max.message.bytes, whose errors don't identify the row.");
     }
 }

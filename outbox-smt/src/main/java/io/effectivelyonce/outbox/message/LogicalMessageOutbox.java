@@ -74,7 +74,7 @@ public final class LogicalMessageOutbox {
         throw new InvalidRowException(
                 row(record).reference(),
                 "source.txId",
-                "the id of the transaction that wrote the message (" + refusingOption + ")",
+                "the ID of the transaction that wrote the message (" + refusingOption + ")",
                 "a non-transactional message, which remains if the transaction is rolled back");
     }
 

@@ -29,8 +29,9 @@ public record BinaryIds(Optional<Mode> mode) {
                     column,
                     "text or a number",
                     "bytes, which StringConverter would lose",
-                    "Give the transform " + OPTION + "=text, which makes 16 bytes a UUID. If your converters have"
-                            + " kept the bytes so far, that changes ids and keys, so set it to bytes instead");
+                    "Set " + OPTION
+                            + "=text on the transform, which converts 16 bytes to a UUID. If your converters have kept"
+                            + " the bytes so far, that changes IDs and keys, so set it to bytes instead");
         }
         return inChosenForm(stored);
     }

@@ -50,12 +50,14 @@ public record ColumnPlacement(String column, Place place, String alias) {
                 throw new ConfigException(
                         key,
                         text,
-                        "the envelope already has a field '" + placement.alias + "'; give this column another alias");
+                        "the envelope already has a field '" + placement.alias
+                                + "'; use another alias for this column");
             }
             placements.add(placement);
         }
         if (placements.isEmpty()) {
-            throw new ConfigException(key, items, "names no column; remove the option if there is no column to place");
+            throw new ConfigException(
+                    key, items, "specifies no column; remove the option if there is no column to place");
         }
         return List.copyOf(placements);
     }

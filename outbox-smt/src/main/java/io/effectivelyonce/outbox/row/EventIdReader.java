@@ -35,15 +35,15 @@ public final class EventIdReader {
         String column = row.names().id();
         Object stored = row.stored(column);
         if (stored == null) {
-            throw row.invalid(column, "an event id", TypeDescription.NULL);
+            throw row.invalid(column, "an event ID", TypeDescription.NULL);
         }
         String text = textOf(stored)
                 .orElseThrow(() -> row.invalid(
                         column,
-                        "an event id that is text, a number or bytes",
+                        "an event ID that is text, a number or bytes",
                         TypeDescription.type(row.schema(column))));
         if (text.isBlank()) {
-            throw row.invalid(column, "an event id", "blank text");
+            throw row.invalid(column, "an event ID", "blank text");
         }
         if (format == Format.ANY) {
             return text;

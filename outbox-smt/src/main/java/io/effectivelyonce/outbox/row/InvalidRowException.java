@@ -22,7 +22,7 @@ public final class InvalidRowException extends DataException {
     }
 
     private InvalidRowException(RowReference row, String column, String expected, String found, String edit) {
-        super(PrintableText.of("Outbox row of table " + row.table() + " with event id " + row.eventId() + ": '" + column
+        super(PrintableText.of("Outbox row of table " + row.table() + " with event ID " + row.eventId() + ": '" + column
                 + "' should be " + expected + ", found " + found + (edit.isEmpty() ? "" : ". " + edit)));
         this.table = row.table();
         this.eventId = row.eventId();

@@ -39,8 +39,8 @@ public record IntendedDifference(String name, BiPredicate<TransformResult, Trans
                             && TopicNameValidator.flawOf(event.record().topic()).isPresent()
                             && failsWith(ours, "valid topic name")),
             new IntendedDifference(
-                    "unusable event id",
-                    (theirs, ours) -> theirs instanceof TransformResult.Event && failsWith(ours, "event id")),
+                    "unusable event ID",
+                    (theirs, ours) -> theirs instanceof TransformResult.Event && failsWith(ours, "event ID")),
             new IntendedDifference(
                     "unusable partition",
                     (theirs, ours) -> theirs instanceof TransformResult.Event event

@@ -26,7 +26,7 @@ class OutboxOptionsTest {
             delimiter = '|',
             value = {
                 "table.fields.additional.placement | type:bogus | unknown placement 'bogus'",
-                "table.fields.additional.placement | ''         | names no column",
+                "table.fields.additional.placement | ''         | specifies no column",
                 "route.topic.regex                 | ( | not a valid regular expression",
                 "route.topic.replacement" + " | ${nobody}  | nobody",
                 "route.topic.replacement           | $7 | doesn't match the groups",
@@ -64,7 +64,7 @@ class OutboxOptionsTest {
         assertThat(errors("quarantine.topic", "behavior.on.invalid.row", "quarantine"))
                 .singleElement()
                 .asString()
-                .contains("must name a topic");
+                .contains("must specify a topic");
     }
 
     @Test

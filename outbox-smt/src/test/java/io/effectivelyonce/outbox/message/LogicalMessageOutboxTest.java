@@ -232,7 +232,7 @@ class LogicalMessageOutboxTest {
         assertThatExceptionOfType(InvalidRowException.class)
                 .isThrownBy(() -> router().apply(DebeziumMessages.message("outbox", content)))
                 .withMessage(
-                        "Outbox row of table pg_logical_emit_message('outbox') with event id unknown: 'content' should"
+                        "Outbox row of table pg_logical_emit_message('outbox') with event ID unknown: 'content' should"
                                 + " be a JSON object with the columns of an outbox row, found " + found);
     }
 

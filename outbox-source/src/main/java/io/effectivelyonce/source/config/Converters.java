@@ -27,7 +27,7 @@ public final class Converters {
     public Optional<String> loss(String option) {
         String named = classes.get(option);
         if (named.isEmpty()) {
-            return Optional.of("the connector names no " + option + ", and the worker's may be StringConverter");
+            return Optional.of("the connector specifies no " + option + ", and the worker's may be StringConverter");
         }
         return named.matches(STRING_CONVERTER)
                 ? Optional.of("the " + option + " is StringConverter")
@@ -48,8 +48,9 @@ public final class Converters {
     }
 
     private static String refusal(String cause, String loss) {
-        return cause + " makes each event a struct, but " + loss + ", which writes a text such as Struct{a=x}. Set "
-                + VALUE + "=org.apache.kafka.connect.json.JsonConverter and " + VALUE + ".schemas.enable=false. If the"
-                + " worker's converter has written the events well so far, name that one with all its options instead";
+        return cause + " makes each event a struct, but " + loss + ", which writes a string such as Struct{a=x}. Set "
+                + VALUE + "=org.apache.kafka.connect.json.JsonConverter and " + VALUE
+                + ".schemas.enable=false. If the worker's converter has written the events well so far,"
+                + " specify that converter with all its options instead";
     }
 }

@@ -35,7 +35,7 @@ public final class Routing {
                 obstacles.add(transform.name() + "." + RouterOptions.TABLES + " doesn't match " + table
                         + ". Remove that option, because this source reads only one table");
                 if (applies == Applies.YES && !RouterOptions.of(transform).handsOnOtherTables()) {
-                    obstacles.add("That transform drops or refuses the rows of other tables");
+                    obstacles.add("That transform drops or rejects the rows of other tables");
                     return;
                 }
             } else if (transform.isFilter() && applies == Applies.YES) {

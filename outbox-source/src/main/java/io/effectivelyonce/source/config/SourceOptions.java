@@ -57,20 +57,20 @@ public final class SourceOptions extends ConnectorOptions {
         foreign = new ForeignOptions(definitions.names())
                 .refused(
                         "errors.tolerance",
-                        "Connect would drop events, and their rows would be set as published. Use the transform's"
-                                + " behavior.on.invalid.row=quarantine",
+                        "Connect would drop events, and their rows would be marked as published. Use the"
+                                + " transform's behavior.on.invalid.row=quarantine",
                         "none")
                 .refused("transaction.boundary", "each batch must be committed before the next is read", "poll")
                 .refused(
                         "producer.override.acks",
-                        "a row may be set as published only when all replicas have it",
+                        "a row may be marked as published only when all replicas have it",
                         "all",
                         "-1")
                 .refused(
                         "mode",
                         "this source keeps no cursor, but reads the rows that are unpublished according to "
                                 + PUBLISHED)
-                .refused("query", "name the outbox in " + TABLE + ", and choose its rows with " + CONDITION)
+                .refused("query", "specify the outbox in " + TABLE + ", and choose its rows with " + CONDITION)
                 .refused("database.*", "use connection.url, connection.user and connection.password")
                 .ignored("the transform chooses the topics", "topic.prefix")
                 .ignored("this source doesn't use replication", "slot.*", "publication.*", "snapshot.*", "heartbeat.*");
@@ -83,23 +83,24 @@ public final class SourceOptions extends ConnectorOptions {
                 ConfigDef.NO_DEFAULT_VALUE,
                 TableName.VALIDATOR,
                 Importance.HIGH,
-                "The outbox, as table or schema.table. It needs a primary key.");
+                "The outbox table, as table or schema.table. It must have a primary key.");
         group.add(
                 ORDER,
                 ConfigDef.Type.STRING,
                 ConfigDef.NO_DEFAULT_VALUE,
                 new ConfigDef.NonEmptyString(),
                 Importance.HIGH,
-                "The column in whose order rows are published, preferably one that a sequence fills. No row is lost"
-                        + " with any column, but a timestamp may put the events of an aggregate in the wrong order.");
+                "The column that determines the publishing order, preferably filled by a sequence. No"
+                        + " column can lose rows, but a timestamp may put an aggregate's events out of order.");
         group.add(
                 PUBLISHED,
                 ConfigDef.Type.STRING,
                 "published_at",
                 null,
                 Importance.HIGH,
-                "The column that marks a row as published: a timestamp that is null until the row is published, or a"
-                        + " boolean. It may be absent with pending.condition, or empty with published.retention.ms=0.");
+                "The column that marks a row as published: a boolean, or a timestamp that is null until"
+                        + " then. The column need not exist with pending.condition, and this option may be empty"
+                        + " with published.retention.ms=0.");
         group.add(
                 CONDITION,
                 ConfigDef.Type.STRING,
@@ -107,35 +108,35 @@ public final class SourceOptions extends ConnectorOptions {
                 ParsingValidator.of("a condition in SQL", SqlFragment::parse),
                 Importance.HIGH,
                 "An SQL condition that selects the rows to publish, such as status = 'pending' and"
-                        + " attempts < 5. If the table has the column that published.column names, a row must"
-                        + " also be unpublished according to that column. The source neither publishes nor changes other rows.");
+                        + " attempts < 5. If published.column exists in the table, it must also show the row as"
+                        + " unpublished. The source neither publishes nor changes other rows.");
         group.add(
                 ASSIGNMENTS,
                 ConfigDef.Type.STRING,
                 null,
                 ParsingValidator.of("what follows SET in an UPDATE", SqlFragment::parse),
                 Importance.HIGH,
-                "The SQL assignments that mark a row as published, such as status ="
-                        + " 'sent', updated_at = now(). The column that published.column names is"
-                        + " set as well, if the table has it. The session's time zone is UTC.");
+                "The SQL assignments that mark a row as published, such as status = 'sent', updated_at ="
+                        + " now(). If published.column exists in the table, it is also set. The session time zone"
+                        + " is UTC.");
         group.add(
                 DUE,
                 ConfigDef.Type.STRING,
                 null,
                 null,
                 Importance.MEDIUM,
-                "The column with a timestamp before which a row isn't published; a row with null"
-                        + " is published at once. Later rows overtake a row that isn't due yet, even rows"
-                        + " of the same aggregate. A timestamp without time zone is read as UTC.");
+                "A timestamp column that delays a row until that time; null means no delay. Later rows"
+                        + " overtake a delayed row, even within the same aggregate. A timestamp without time zone"
+                        + " is read as UTC.");
         group.add(
                 RETENTION,
                 ConfigDef.Type.LONG,
                 -1L,
                 ConfigDef.Range.between(-1, HUNDRED_YEARS),
                 Importance.MEDIUM,
-                "How long a row stays in the table after the time at which it was published, in milliseconds; -1 keeps"
-                        + " rows forever, and 0 deletes a row instead of updating it. Validation reports the rows that"
-                        + " will stay because they may be unpublished.");
+                "The retention period of published rows, in milliseconds; -1 keeps them forever, and 0"
+                        + " deletes a row instead of updating it. Validation reports rows that will be kept"
+                        + " because they may be unpublished.");
     }
 
     private static void definePolling(OptionGroup group) {
@@ -145,7 +146,7 @@ public final class SourceOptions extends ConnectorOptions {
                 25L,
                 ConfigDef.Range.between(1, 60_000),
                 Importance.MEDIUM,
-                "The time from one poll to the next, in milliseconds. A backlog is read without pauses. While polls are"
+                "The poll interval, in milliseconds. A backlog is read without pauses. If polls are"
                         + " slow, the task pauses for up to two seconds.");
         group.add(
                 BATCH_SIZE,
@@ -153,16 +154,16 @@ public final class SourceOptions extends ConnectorOptions {
                 4096,
                 ConfigDef.Range.between(1, 20_000),
                 Importance.LOW,
-                "The maximum number of rows in a batch. Without exactly-once"
-                        + " support, at most one batch is published again after a crash.");
+                "The maximum number of rows per batch. Without exactly-once support, a crash can"
+                        + " republish at most one batch.");
         group.add(
                 BATCH_BYTES,
                 ConfigDef.Type.INT,
                 1_000_000,
                 ConfigDef.Range.atLeast(1),
                 Importance.LOW,
-                "The maximum size of the rows of a batch, in bytes. A single larger row stops the task, which names the"
-                        + " row and leaves it pending.");
+                "The maximum size of a batch, in bytes. A single larger row remains pending and fails"
+                        + " the task with an error that identifies the row.");
     }
 
     Map<String, String> driverProperties(Map<String, String> props) {
@@ -193,9 +194,11 @@ public final class SourceOptions extends ConnectorOptions {
         if (values.is(PUBLISHED, "") && !deletes && !values.isSet(CONDITION)) {
             rules.refuse(
                     PUBLISHED,
-                    "is empty, so rows can't be set as published. Name a timestamp or a boolean column. If the table has a status"
-                            + " instead, set " + CONDITION + " and " + ASSIGNMENTS + ". With " + RETENTION
-                            + "=0 the source needs no such column, but it publishes and deletes every row, including rows that were sent before");
+                    "is empty, so rows can't be marked as published. Specify a timestamp or a boolean"
+                            + " column. If the table has a status instead, set " + CONDITION + " and " + ASSIGNMENTS
+                            + ". With " + RETENTION
+                            + "=0 the source needs no such column, but it publishes and deletes every row, including"
+                            + " rows that were sent before");
         }
         if (deletes && values.isSet(ASSIGNMENTS)) {
             rules.refuse(
@@ -204,7 +207,7 @@ public final class SourceOptions extends ConnectorOptions {
         if (RawOptions.list(values.configured(), "transforms").isEmpty()) {
             rules.report(
                     TABLE,
-                    "its rows would be set as published without becoming events; add"
+                    "its rows would be marked as published without becoming events; add"
                             + " io.effectivelyonce.outbox.OutboxEventRouter to transforms");
         }
         Converters.checkStructs(values.configured(), rules);
@@ -212,8 +215,8 @@ public final class SourceOptions extends ConnectorOptions {
         if (workerMayDropRecords() && !values.is(CONNECT_RETRIES, "-1")) {
             rules.refuse(
                     CONNECT_RETRIES,
-                    "must be -1 on a worker before 4.1, which may otherwise drop an"
-                            + " event while a converter fails, and its row would be set as published");
+                    "must be -1 on a worker before 4.1, which may otherwise drop an event while a converter"
+                            + " fails, and its row would be marked as published");
         }
     }
 

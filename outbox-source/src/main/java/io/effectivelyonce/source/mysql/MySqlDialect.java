@@ -99,9 +99,9 @@ public final class MySqlDialect implements Dialect {
                 : cascade(connection, name.parts(), name.parts(), new HashSet<>());
         OutboxTable<MySqlColumn> table = OutboxTable.of(name, columns, cascade, config);
         Optional<String> problem = MySqlCatalog.engineProblem(connection, name)
-                .map(
-                        text -> text
-                                + " while the application is stopped, or use an online schema change tool: the statement stops inserts")
+                .map(text ->
+                        text + " while the application is stopped, or use an online schema change tool: the statement"
+                                + " blocks inserts")
                 .or(() -> keyProblem(table));
         if (problem.isPresent()) {
             throw new OptionException(SourceOptions.TABLE, problem.get());
@@ -177,7 +177,7 @@ public final class MySqlDialect implements Dialect {
 
     @Override
     public Map<String, String> hints() {
-        String index = "create the index that the log has named at the task's start";
+        String index = "create the index that the task logged at startup";
         return Map.of(
                 "1969", index, "3024", index, "1153", "raise max_allowed_packet, or lower " + SourceOptions.BATCH_SIZE);
     }

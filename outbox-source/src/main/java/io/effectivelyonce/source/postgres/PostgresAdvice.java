@@ -201,7 +201,7 @@ final class PostgresAdvice implements TableAdvice {
                     + definition + ";");
         }
         List<String> steps = new ArrayList<>();
-        steps.add(table.name() + ". Take each of these steps only when the one before has worked. " + CONCURRENTLY + " "
+        steps.add(table.name() + ". Run each step only after the previous one has succeeded. " + CONCURRENTLY + " "
                 + REPEAT);
         for (String partition : Sql.texts(connection, PARTITIONS, name)) {
             steps.add("CREATE INDEX CONCURRENTLY ON " + partition + definition + ";");

@@ -170,6 +170,6 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public Map<String, String> hints() {
-        return Map.of("57014", "create the index that the log has named at the task's start");
+        return Map.of("57014", "create the index that the task logged at startup");
     }
 }

@@ -90,7 +90,7 @@ final class PostgresOutbox implements Outbox {
                         connection,
                         "SELECT row_security_active(?::text)",
                         table.name().sql())
-                ? Optional.of("row security may hide rows of " + table.name() + "; give the role BYPASSRLS")
+                ? Optional.of("row security may hide rows of " + table.name() + "; grant the role BYPASSRLS")
                 : Optional.empty();
     }
 

@@ -115,16 +115,16 @@ public final class Advice {
             return numberingRefusal(connection);
         }
         return Optional.of(table.name() + " may be meant for another way of publishing. " + String.join(". ", findings)
-                + ". If what remains of this doesn't apply to your table, " + Risk.EXISTING_OUTBOX_TABLE.howToAccept());
+                + ". If the remaining findings don't apply to your table, " + Risk.EXISTING_OUTBOX_TABLE.howToAccept());
     }
 
     /** Each message ends with its SQL, so the way to keep the present numbers comes first. */
     private Optional<String> numberingRefusal(Connection connection) throws SQLException {
         Optional<String> serialIds = onEventId()
                 .filter(advice -> !acceptsSerialIds())
-                .map(advice ->
-                        "The event IDs of " + table.name() + " can repeat. To keep them anyway, name their column in "
-                                + config.router().orElseThrow().prefix() + RouterOptions.ID + ". " + advice);
+                .map(advice -> "The event IDs of " + table.name()
+                        + " can repeat. To keep them anyway, specify their column in "
+                        + config.router().orElseThrow().prefix() + RouterOptions.ID + ". " + advice);
         Optional<String> cachedNumbers = onCachedNumbersIfReadable(connection)
                 .map(advice -> "The sequence of " + table.name()
                         + " caches numbers. If only one session writes the table, or" + " the order doesn't matter, "
@@ -212,12 +212,11 @@ public final class Advice {
         if (rows.equals(OptionalLong.of(0))) {
             return Optional.empty();
         }
-        return Optional.of(inWords(rows) + " of " + table.name() + " that are set as published will stay despite "
-                + SourceOptions.RETENTION
-                + ", because nothing proves that they were published"
+        return Optional.of(inWords(rows) + " of " + table.name() + " that are marked as published will stay despite "
+                + SourceOptions.RETENTION + ", because nothing proves that they were published"
                 + (retention.needsTakeover()
-                        ? ": they were set as published before this connector took the table over, and a relay may have"
-                                + " recorded a failure in " + String.join(", ", retention.otherColumns())
+                        ? ": they were marked as published before this connector took over the table, and a relay"
+                                + " may have recorded a failure in " + String.join(", ", retention.otherColumns())
                         : "")
                 + ". Take a backup and delete only those that were sent, or set a constant status in "
                 + SourceOptions.ASSIGNMENTS
@@ -233,9 +232,9 @@ public final class Advice {
         String added = table.freeName("event_id");
         return table.column(router.column(RouterOptions.ID))
                 .filter(Column::isSerial)
-                .map(id -> "The event id is the serial number " + id.name()
-                        + ". After a failover or a restore such numbers"
-                        + " are given out again, and sinks drop the new events as duplicates. "
+                .map(id -> "The event ID is the serial number " + id.name()
+                        + ". After a failover or a restore such numbers are reused, and sinks drop the new events"
+                        + " as duplicates. "
                         + change(outbox.advice().addUuid(added), router.prefix() + RouterOptions.ID + "=" + added));
     }
 
@@ -254,7 +253,8 @@ public final class Advice {
 
     private static String change(String statements, String option) {
         return "Add a column with the following SQL, then set " + option
-                + ". If the connector runs already, stop it first. " + TableAdvice.REPEAT + " Run: " + statements + ";";
+                + ". If the connector is already running, stop it first. " + TableAdvice.REPEAT + " Run: " + statements
+                + ";";
     }
 
     /** How many rows will be published, and what will become of them. Empty for a table without rows. */

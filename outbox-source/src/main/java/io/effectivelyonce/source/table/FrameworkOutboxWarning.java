@@ -37,8 +37,9 @@ public record FrameworkOutboxWarning(String warning, boolean losesEvents) {
         }
         return Optional.of(new FrameworkOutboxWarning(
                 table.name() + " is the table of CAP, which can't be polled safely. CAP itself sends each row and sets"
-                        + " its status, and the ExpiresAt of a failed row is the time when CAP deletes it. Let CAP's own"
-                        + " Kafka transport publish, and give the sinks event.id.from=header.cap-msg-id and event.id.type=text",
+                        + " its status, and the ExpiresAt of a failed row is the time when CAP deletes it. Let"
+                        + " CAP's own Kafka transport publish, and set event.id.from=header.cap-msg-id and"
+                        + " event.id.type=text on the sinks",
                 columns(table, "ExpiresAt")
                         .anyMatch(column ->
                                 table.rows().due().filter(column::equals).isPresent())));
@@ -51,10 +52,9 @@ public record FrameworkOutboxWarning(String warning, boolean losesEvents) {
                 .filter(router -> router.column(RouterOptions.ID).equals("id"))
                 .map(router -> new FrameworkOutboxWarning(
                         table.name()
-                                + " is Eventuate's table with database ids. With eventuate.outbox.id, Eventuate leaves"
+                                + " is Eventuate's table with database IDs. With eventuate.outbox.id, Eventuate leaves"
                                 + " column id empty, so that every row is invalid. Set " + router.prefix()
-                                + RouterOptions.ID
-                                + "=dbid and " + SourceOptions.ORDER + "=dbid",
+                                + RouterOptions.ID + "=dbid and " + SourceOptions.ORDER + "=dbid",
                         false));
     }
 

@@ -34,7 +34,7 @@ public record OutboxTable<C extends Column>(
         if (columns.stream().noneMatch(Column::inKey)) {
             throw new OptionException(
                     SourceOptions.TABLE,
-                    name + " has no primary key, by which its rows could be set as published; add one");
+                    name + " has no primary key, by which its rows could be marked as published; add one");
         }
         PendingRows<C> rows = PendingRows.of(columns, config);
         if (config.deletesAtOnce()
@@ -42,9 +42,9 @@ public record OutboxTable<C extends Column>(
                 && rows.publishedColumn().isEmpty()) {
             throw new OptionException(
                     SourceOptions.RETENTION,
-                    "foreign key " + cascade.get() + " would also delete pending rows when a published row is deleted."
-                            + " Remove its ON DELETE CASCADE, or name a timestamp or a boolean column in "
-                            + SourceOptions.PUBLISHED);
+                    "foreign key " + cascade.get()
+                            + " would also delete pending rows when a published row is deleted. Remove its ON DELETE"
+                            + " CASCADE, or specify a timestamp or a boolean column in " + SourceOptions.PUBLISHED);
         }
         return new OutboxTable<>(
                 name, columns, find(columns, SourceOptions.ORDER, config.orderColumn()), rows, cascade);
@@ -65,7 +65,7 @@ public record OutboxTable<C extends Column>(
     }
 
     static String noSuchColumn(List<? extends Column> columns, String name) {
-        return "the table has no column " + name + "; name one of "
+        return "the table has no column " + name + "; specify one of "
                 + columns.stream().map(Column::name).collect(joining(", "));
     }
 

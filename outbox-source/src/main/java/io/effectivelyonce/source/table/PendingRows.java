@@ -66,8 +66,8 @@ public record PendingRows<C extends Column>(
 
     private static String whyUnfitAsPublishedColumn(Column column) {
         return column.isTimestamp()
-                ? " is NOT NULL, but the source publishes the rows in which it is null. Name another column, or drop the"
-                        + " column's NOT NULL and its default, and insert new rows with null"
+                ? " is NOT NULL, but the source publishes the rows in which it is null. Specify another"
+                        + " column, or drop the column's NOT NULL and its default, and insert new rows with null"
                 : " must be a boolean or a timestamp that allows null";
     }
 
@@ -76,13 +76,13 @@ public record PendingRows<C extends Column>(
             throw new OptionException(
                     SourceOptions.ASSIGNMENTS,
                     "must set a column that " + SourceOptions.CONDITION
-                            + " tests, or each row would be published again and again");
+                            + " tests. Otherwise each row would be published again and again");
         }
         if (config.deletesLater() && publishedColumn.filter(Column::isTimestamp).isEmpty()) {
             throw new OptionException(
                     SourceOptions.RETENTION,
                     publishedColumn.map(flag -> "the boolean " + flag.name()).orElse("a status")
-                            + " doesn't say when a row was published; name a timestamp in " + SourceOptions.PUBLISHED
+                            + " doesn't say when a row was published; specify a timestamp in " + SourceOptions.PUBLISHED
                             + ", or set -1 or 0");
         }
     }

@@ -87,8 +87,8 @@ public final class RouterCheck {
                 .ifPresent(loss -> report(
                         Severity.FAILS_TASK,
                         "No transform turns the rows of " + table.name() + " into events, and " + loss
-                                + ", which loses whole change events. Add io.effectivelyonce.outbox.OutboxEventRouter"
-                                + " to transforms, or name a value.converter that writes structs"));
+                                + ", which loses whole change events. Add io.effectivelyonce.outbox.OutboxEventRouter to"
+                                + " transforms, or specify a value.converter that writes structs"));
     }
 
     private void check(RouterOptions router) {
@@ -96,8 +96,8 @@ public final class RouterCheck {
             report(
                     Severity.WARNING,
                     "The source can't evaluate " + router.prefix()
-                            + "predicate, and also sets the rows as published for which"
-                            + " Connect skips that transform. Remove that option, unless another transform takes them");
+                            + "predicate, and also marks rows as published if Connect skips that transform for them."
+                            + " Remove that option, unless another transform handles them");
         }
         if (!routing.hasUnknownEarlier()) {
             checkKey(router);
@@ -137,7 +137,7 @@ public final class RouterCheck {
                 && column.get().schema().type() != Schema.Type.STRING) {
             report(
                     Severity.FAILS_TASK,
-                    option + "column " + named.name() + " is not text, so every row is invalid; name a text column");
+                    option + "column " + named.name() + " is not text, so every row is invalid; specify a text column");
         }
     }
 
@@ -147,7 +147,7 @@ public final class RouterCheck {
                 report(
                         Severity.FAILS_TASK,
                         router.prefix() + RouterOptions.SOURCE_HEADERS + ": this source has no field " + field
-                                + "; name only " + String.join(", ", SOURCE_FIELDS));
+                                + "; specify only " + String.join(", ", SOURCE_FIELDS));
             }
         }
     }
@@ -159,8 +159,9 @@ public final class RouterCheck {
             if (isBinary(column) && !router.options().containsKey(mode)) {
                 report(
                         Severity.FAILS_TASK,
-                        router.prefix() + mode + ": column " + column + " is binary; choose text, which makes 16 bytes"
-                                + " a UUID, or bytes if your converters take them");
+                        router.prefix() + mode + ": column " + column
+                                + " is binary; choose text, which converts 16 bytes to a UUID, or bytes if your converters"
+                                + " support them");
             }
         }
     }

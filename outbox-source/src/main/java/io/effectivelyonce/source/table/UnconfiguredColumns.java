@@ -33,10 +33,10 @@ final class UnconfiguredColumns {
     }
 
     private static Optional<String> warning(Column column, PendingRows<?> rows, String fate) {
-        String condition = ". Say in " + SourceOptions.CONDITION + " which rows are pending";
+        String condition = ". Specify in " + SourceOptions.CONDITION + " which rows are pending";
         if (!column.isTimestamp() && hasWord(column, STATUS)) {
-            return Optional.of("looks like a status, but rows are " + fate + " whatever it says" + condition
-                    + ", and in " + SourceOptions.ASSIGNMENTS + " how they are set as published");
+            return Optional.of("looks like a status, but rows are " + fate + " regardless of its value" + condition
+                    + ", and in " + SourceOptions.ASSIGNMENTS + " how they are marked as published");
         }
         if (hasWord(column, LISTENER)) {
             return Optional.of("looks like a listener, but the rows of all listeners are " + fate + condition);

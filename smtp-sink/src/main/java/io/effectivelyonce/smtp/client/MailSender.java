@@ -61,7 +61,7 @@ public final class MailSender implements Sender<Mail> {
             AttemptOutcome.BLOCKED,
             ReplyClassifier.SLOW_CLAIM,
             "the delivery table has taken more than " + CLAIM_TIME.toSeconds()
-                    + " s to record the mail, so the mail was not completed; check the table's database");
+                    + " s to record the email, so the email was not completed; check the table's database");
 
     private final MailServer server;
     private final Executor thread;
@@ -134,7 +134,7 @@ public final class MailSender implements Sender<Mail> {
     private static void log(Delivery<Mail> delivery, AttemptResult result, Duration took) {
         if (LOG.isDebugEnabled()) {
             LOG.debug(
-                    "The mail for {} with {} bytes ended in {} ms: {}",
+                    "The email for {} with {} bytes ended in {} ms: {}",
                     delivery.pending(),
                     delivery.request().size(),
                     took.toMillis(),

@@ -20,8 +20,8 @@ record Reply(Step step, int code, String text) {
     enum Step {
         SENDER("the sender"),
         RECIPIENT("a recipient"),
-        UPLOAD("the mail's upload"),
-        FINAL_DOT("the complete mail");
+        UPLOAD("the email's upload"),
+        FINAL_DOT("the complete email");
 
         final String subject;
 

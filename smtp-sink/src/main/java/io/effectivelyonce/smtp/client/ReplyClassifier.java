@@ -109,7 +109,7 @@ final class ReplyClassifier implements Statuses {
     private static final Pattern RELAY_TEXT = Pattern.compile("(?i)relay|authenticat|rcpthosts|remote domains");
 
     private static final String TIME_LIMIT =
-            "; " + DeliveryOptions.RECORD_TIMEOUT + " can limit how long such a mail is tried";
+            "; " + DeliveryOptions.RECORD_TIMEOUT + " can limit how long such an email is tried";
 
     private static final int CLOSING = 421;
     private static final int TOO_MANY_CONNECTIONS = 432;
@@ -196,7 +196,7 @@ final class ReplyClassifier implements Statuses {
             return result(
                     AttemptOutcome.INVALID,
                     reply,
-                    "the mail is too large; make it smaller, or raise the server's limit");
+                    "the email is too large; make it smaller, or raise the server's limit");
         }
         Optional<AttemptResult> limitOrLogin = ofLimit(reply, words).or(() -> ofBlockedLogin(reply, words));
         if (limitOrLogin.isPresent()) {
@@ -206,21 +206,20 @@ final class ReplyClassifier implements Statuses {
             return ofTemporaryFailure(reply, words);
         }
         if (deniesRecipient(reply, words)) {
-            return result(AttemptOutcome.FAILED, reply, "the refusal is for this recipient" + TIME_LIMIT);
+            return result(AttemptOutcome.FAILED, reply, "the rejection applies to this recipient" + TIME_LIMIT);
         }
         return result(
                 AttemptOutcome.MISCONFIGURED,
                 reply,
-                "if this reply means that the record is invalid, add reject:"
-                        + reply.code() + ":TEXT to " + DeliveryOptions.RULES
-                        + ", with a text that only those replies contain");
+                "if this reply means that the record is invalid, add reject:" + reply.code() + ":TEXT to "
+                        + DeliveryOptions.RULES + ", with a string that only those replies contain");
     }
 
     private static AttemptResult ofMissingReply(Reply reply) {
         boolean mayBeAccepted = reply.step() == Step.FINAL_DOT;
-        String message = "the mail server has closed the connection or has not replied in time to "
-                + reply.step().subject + "; see its log, and "
-                + (mayBeAccepted ? ServerOptions.FINAL_TIMEOUT : ServerOptions.TIMEOUT);
+        String message =
+                "the SMTP server has closed the connection or has not replied in time to " + reply.step().subject
+                        + "; see its log, and " + (mayBeAccepted ? ServerOptions.FINAL_TIMEOUT : ServerOptions.TIMEOUT);
         return mayBeAccepted
                 ? AttemptResult.inDoubt(AttemptOutcome.UNAVAILABLE, NO_REPLY, message)
                 : AttemptResult.of(AttemptOutcome.UNAVAILABLE, NO_REPLY, message);
@@ -259,11 +258,11 @@ final class ReplyClassifier implements Statuses {
                 return ofTemporaryFailure(reply, words);
             }
             // Throttling is waited out for ever, but the configured limits on retries must be able to end such a mail.
-            return result(AttemptOutcome.FAILED, reply, "the limit is for this mail or its recipient" + TIME_LIMIT);
+            return result(AttemptOutcome.FAILED, reply, "the limit is for this email or its recipient" + TIME_LIMIT);
         }
         AttemptOutcome outcome = whenBusy(reply);
         String explanation = outcome == AttemptOutcome.PAUSED
-                ? "the server is unavailable; see its log if that lasts"
+                ? "the server is unavailable; see its log if this persists"
                 : "the server is busy, or a quota is used up; wait, or raise the quota";
         return withWaitCause(result(outcome, BUSY, reply, explanation));
     }
@@ -275,19 +274,20 @@ final class ReplyClassifier implements Statuses {
         }
         // Exchange Online accepts the login, and opens the sender's mailbox only when it has the mail.
         if (words.contains("mailbox logon failure")) {
-            return Optional.of(
-                    result(
-                            AttemptOutcome.BLOCKED,
-                            RELAY,
-                            reply,
-                            "the login can't open the sender's mailbox; give the OAuth 2 client or the user the permission for that mailbox"));
+            return Optional.of(result(
+                    AttemptOutcome.BLOCKED,
+                    RELAY,
+                    reply,
+                    "the credentials can't open the sender's mailbox; grant the OAuth 2 client or the user"
+                            + " access to that mailbox"));
         }
         if (reply.code() == LOGIN_REQUIRED) {
             return Optional.of(result(
                     AttemptOutcome.BLOCKED,
                     CREDENTIALS,
                     reply,
-                    "it requires a login or TLS; check " + ServerOptions.USER + " and " + ServerOptions.SECURITY));
+                    "it requires authentication or TLS; check " + ServerOptions.USER + " and "
+                            + ServerOptions.SECURITY));
         }
         if (GREETING_TEXT.matcher(words).find()) {
             return Optional.of(result(
@@ -301,8 +301,9 @@ final class ReplyClassifier implements Statuses {
                     AttemptOutcome.BLOCKED,
                     RELAY,
                     reply,
-                    "it doesn't take mail from this sender, or doesn't relay for this login; check " + MailOptions.FROM
-                            + ", " + MailOptions.BOUNCE + " and " + ServerOptions.USER));
+                    "it doesn't accept email from this sender, or doesn't allow this user to send to the"
+                            + " recipient; check " + MailOptions.FROM + ", " + MailOptions.BOUNCE + " and "
+                            + ServerOptions.USER));
         }
         return Optional.empty();
     }
@@ -315,7 +316,7 @@ final class ReplyClassifier implements Statuses {
             return result(
                     AttemptOutcome.DEFERRED,
                     reply,
-                    "the server may be full, have a fault or defer this sender; see its log if that lasts");
+                    "the server may be full, failing or deferring this sender; see its log if this persists");
         }
         return result(
                 concernsRecipient ? AttemptOutcome.UNRESOLVED : AttemptOutcome.FAILED,
@@ -394,7 +395,7 @@ final class ReplyClassifier implements Statuses {
         String excerpt = reply.text().substring(0, Math.min(reply.text().length(), maxErrorLength));
         // The operator needs the server's reason while a mail waits. The reply for an invalid one can name its user.
         String shown = outcome == AttemptOutcome.INVALID ? reply.toString() : reply.quoted();
-        String message = "the mail server refuses " + reply.step().subject + " with " + shown + ": " + explanation;
+        String message = "the SMTP server rejects " + reply.step().subject + " with " + shown + ": " + explanation;
         return AttemptResult.of(outcome, cause, message)
                 .from(WaitOrigin.Server.SERVICE, reply.code())
                 .withExcerpt(excerpt.isEmpty() ? Optional.empty() : Optional.of(excerpt));
@@ -429,6 +430,6 @@ final class ReplyClassifier implements Statuses {
 
     @Override
     public String repeatedRefusal(String lastMessage) {
-        return "other mails succeed while this one keeps failing (" + lastMessage + ")";
+        return "other emails succeed while this one keeps failing (" + lastMessage + ")";
     }
 }

@@ -57,7 +57,7 @@ final class SessionOpener {
         } catch (IOException e) {
             throw unavailable(
                     ServerOptions.HOST,
-                    "the mail server can't be reached at " + host + ":" + port + "; start it, or check "
+                    "the SMTP server can't be reached at " + host + ":" + port + "; start it, or check "
                             + ServerOptions.HOST + " and " + ServerOptions.PORT);
         }
         Properties settings = settings(login);
@@ -72,8 +72,9 @@ final class SessionOpener {
             throw new ConnectionException(
                     ServerOptions.USER,
                     ReplyClassifier.CREDENTIALS,
-                    "the mail server offers no login; remove " + ServerOptions.USER + ", or check " + ServerOptions.PORT
-                            + " and " + ServerOptions.SECURITY + ", because many servers offer a login only with TLS");
+                    "the SMTP server offers no authentication; remove " + ServerOptions.USER + ", or check "
+                            + ServerOptions.PORT + " and " + ServerOptions.SECURITY
+                            + ", because many servers offer authentication only with TLS");
         }
         return transport;
     }
@@ -118,12 +119,13 @@ final class SessionOpener {
         if (lacksReply && transport.hasGreeted()) {
             return unavailable(
                     ServerOptions.HOST,
-                    "the mail server has greeted, but then closes the connection or doesn't answer in time; see its log");
+                    "the SMTP server sends its greeting, but then closes the connection or doesn't answer in"
+                            + " time; see its log");
         }
         if (lacksReply) {
             return unavailable(
                     ServerOptions.HOST,
-                    "the mail server closes the connection or doesn't answer in time; check " + ServerOptions.PORT
+                    "the SMTP server closes the connection or doesn't answer in time; check " + ServerOptions.PORT
                             + " and " + ServerOptions.SECURITY
                             + ", which is usually tls for port 465 and starttls for 587");
         }
@@ -133,22 +135,22 @@ final class SessionOpener {
         if (last.isPositive()) {
             return unavailable(
                     ServerOptions.SECURITY,
-                    "the mail server doesn't offer STARTTLS; check " + ServerOptions.PORT + ", or set "
-                            + ServerOptions.SECURITY + "=none to send mails in clear text");
+                    "the SMTP server doesn't offer STARTTLS; check " + ServerOptions.PORT + ", or set "
+                            + ServerOptions.SECURITY + "=none to send emails in clear text");
         }
         if (last.text().toLowerCase(Locale.ROOT).contains("client certificate")) {
             tls.handshakeFailed();
             return new ConnectionException(
                     tls.keyOption(),
                     ReplyClassifier.CREDENTIALS,
-                    "the mail server requires a client certificate that it trusts (" + last + "); check "
+                    "the SMTP server requires a client certificate that it trusts (" + last + "); check "
                             + tls.keyOption());
         }
         if (transport.hasGreeted() && last.code() >= 500) {
             return new ConnectionException(
                     ServerOptions.EHLO_NAME,
                     ReplyClassifier.RELAY,
-                    "the mail server refuses the sink's greeting (" + last + "); see its log, and set "
+                    "the SMTP server rejects the sink's greeting (" + last + "); see its log, and set "
                             + ServerOptions.EHLO_NAME + " to a name that it accepts");
         }
         return connectionFailure(last);
@@ -161,7 +163,7 @@ final class SessionOpener {
                 last.code() < 500 || ReplyClassifier.namesQuota(last)
                         ? ReplyClassifier.whenBusy(last)
                         : AttemptOutcome.BLOCKED,
-                "the mail server refuses the connection with " + last.quoted() + "; lower " + DeliveryOptions.IN_FLIGHT
+                "the SMTP server rejects the connection with " + last.quoted() + "; lower " + DeliveryOptions.IN_FLIGHT
                         + " if it limits connections");
     }
 
@@ -170,13 +172,13 @@ final class SessionOpener {
         if (failure.getCause() instanceof CertificateException) {
             return unavailable(
                     tls.trustOption(),
-                    "the mail server's certificate isn't trusted (" + failure.getMessage() + "); set "
-                            + tls.trustOption() + " to its authority, and " + ServerOptions.HOST
+                    "the SMTP server's certificate isn't trusted (" + failure.getMessage() + "); set "
+                            + tls.trustOption() + " to its certificate authority (CA), and " + ServerOptions.HOST
                             + " to a name in the certificate");
         }
         return unavailable(
                 ServerOptions.SECURITY,
-                "TLS with the mail server fails (" + failure.getMessage() + "); check " + ServerOptions.PORT + " and "
+                "TLS with the SMTP server fails (" + failure.getMessage() + "); check " + ServerOptions.PORT + " and "
                         + ServerOptions.SECURITY + ", and whether the server requires a client certificate");
     }
 
@@ -186,15 +188,15 @@ final class SessionOpener {
                     ServerOptions.USER,
                     ReplyClassifier.BUSY,
                     AttemptOutcome.THROTTLED,
-                    "the mail server refuses the login (" + last
-                            + ") because the account has reached a limit on its mails; wait, or raise the limit");
+                    "the SMTP server rejects the credentials (" + last
+                            + ") because the account has reached a limit on its emails; wait, or raise the limit");
         }
         if (last.code() / 100 == 4 && ReplyClassifier.namesQuota(last)) {
             return new ConnectionException(
                     ServerOptions.USER,
                     ReplyClassifier.BUSY,
                     AttemptOutcome.THROTTLED,
-                    "the mail server limits logins (" + last + "); wait, or lower " + DeliveryOptions.IN_FLIGHT);
+                    "the SMTP server limits logins (" + last + "); wait, or lower " + DeliveryOptions.IN_FLIGHT);
         }
         if (last.code() / 100 == 4) {
             // With this label the secret is still renewed, because some servers refuse an expired token in this way.
@@ -202,15 +204,16 @@ final class SessionOpener {
                     ServerOptions.HOST,
                     ReplyClassifier.CREDENTIALS,
                     AttemptOutcome.PAUSED,
-                    "the mail server can't check the login for now (" + last + "); see its log if that lasts");
+                    "the SMTP server can't check the credentials at the moment (" + last
+                            + "); see its log if this persists");
         }
         return new ConnectionException(
                 ServerOptions.USER,
                 ReplyClassifier.CREDENTIALS,
                 last.isPositive()
-                        ? "the mail server offers no login with "
+                        ? "the SMTP server offers no authentication with "
                                 + (login.isToken() ? "OAuth 2; use a password" : "a password; use OAuth 2")
-                        : "the mail server refuses the login (" + last + "); " + loginAdvice(last, login));
+                        : "the SMTP server rejects the credentials (" + last + "); " + loginAdvice(last, login));
     }
 
     private static String loginAdvice(Reply reply, Login login) {

@@ -60,7 +60,7 @@ final class SmtpConnection {
             throw new ConnectionException(
                     e.option(),
                     e.label(),
-                    "the mail server is too slow for validation, which waits " + timeout.toSeconds()
+                    "the SMTP server is too slow for validation, which waits " + timeout.toSeconds()
                             + " seconds, while a task waits for " + ServerOptions.TIMEOUT + " (" + e.getMessage()
                             + ")");
         } finally {

@@ -76,20 +76,21 @@ public record AttachmentOptions(String id) {
                         ConfigDef.NO_DEFAULT_VALUE,
                         new ConfigDef.NonEmptyString(),
                         Importance.MEDIUM,
-                        "One placeholder for a field with bytes or base64, such as ${invoicePdf}, or the base64 of a file that"
-                                + " every mail gets. With ${invoicePdf?}, a missing or empty field gives no attachment.")
+                        "The content: a single placeholder for a bytes or base64 field, such as ${invoicePdf},"
+                                + " or a base64 file to attach to every email. With ${invoicePdf?}, a missing or empty"
+                                + " field omits the attachment.")
                 .text(
                         name(),
                         Importance.MEDIUM,
-                        "The file name, such as invoice-${orderId}.pdf. It is required unless the type is set.")
+                        "The file name, such as invoice-${orderId}.pdf. Required unless the type is set.")
                 .text(
                         type(),
                         Importance.LOW,
-                        "The media type, such as application/pdf. Empty: it follows from the file name.")
+                        "The media type, such as application/pdf. If empty, it is derived from the file name.")
                 .flag(
                         key("inline"),
                         Importance.LOW,
-                        "Whether this is an image that template.html shows with src=\"cid:" + id + "\".");
+                        "Whether this is an inline image, which template.html references as src=\"cid:" + id + "\".");
     }
 
     static void checkAll(OptionValues values, OptionRules rules) {
@@ -121,7 +122,8 @@ public record AttachmentOptions(String id) {
             rules.refuse(
                     MailOptions.MAX_BYTES,
                     "is less than the " + constantBytes
-                            + " bytes of the attachments that every mail gets; make them smaller, or raise the option");
+                            + " bytes of the attachments that are added to every email; make them smaller, or raise"
+                            + " the option");
         }
     }
 

@@ -36,9 +36,9 @@ final class ConfigValidator {
         if (!values.isSet(DeliveryOptions.ON_UNKNOWN)) {
             rules.refuse(
                     DeliveryOptions.ON_UNKNOWN,
-                    "is required, because after a crash it can be unknown whether the server has accepted a mail. Set"
-                            + " skip if a second mail is worse than a missing one, resend if a missing mail is worse,"
-                            + " or fail to stop until you decide");
+                    "is required, because after a crash it can be unknown whether the server has accepted an"
+                            + " email. Set skip if a duplicate email is worse than a missing one, resend if a missing"
+                            + " email is worse, or fail to fail the task until you decide");
         }
         if (rules.areValid(DeliveryOptions.RULES)
                 && ResponseRules.parse(values.text(DeliveryOptions.RULES)).stream()
@@ -47,7 +47,8 @@ final class ConfigValidator {
                                 meaning -> meaning == ResponseMeaning.SUCCESS || meaning == ResponseMeaning.UNKNOWN)) {
             rules.refuse(
                     DeliveryOptions.RULES,
-                    "can't have success or unknown, because a refused mail was not sent; use reject, retry, delay or wait");
+                    "can't have success or unknown, because a rejected email was not sent; use reject,"
+                            + " retry, delay or wait");
         }
     }
 
@@ -59,7 +60,7 @@ final class ConfigValidator {
         }
         if (values.isSet(ServerOptions.EHLO_NAME)
                 && !EHLO_NAME.matcher(values.text(ServerOptions.EHLO_NAME)).matches()) {
-            rules.refuse(ServerOptions.EHLO_NAME, "must be a host's name, such as connect.example.com");
+            rules.refuse(ServerOptions.EHLO_NAME, "must be a host name, such as connect.example.com");
         }
         if (values.is(ServerOptions.SECURITY, "none") && !values.isSet(OAuthOptions.TOKEN_URL)) {
             ServerOptions.TLS
@@ -111,7 +112,7 @@ final class ConfigValidator {
         if (SmtpSinkConfig.BODIES.stream().noneMatch(values::isSet)) {
             rules.refuse(
                     Markup.TEXT.option(),
-                    "or " + Markup.HTML.option() + " is required for the mail's body, as in Hello {{name}}");
+                    "or " + Markup.HTML.option() + " is required for the email's body, as in Hello {{name}}");
         }
     }
 }

@@ -46,79 +46,84 @@ public final class MailOptions {
     }
 
     static void define(OptionGroup group) {
-        required(group, FROM, "The sender, such as shop@example.com, with or without a name as in mail.to.");
+        required(group, FROM, "The sender, such as shop@example.com, with an optional display name as in mail.to.");
         required(
                 group,
                 TO,
-                "The recipients as in a header, such as ${name?} <${email}>, archive@example.com. A placeholder that"
-                        + " stands alone may be one address or an array of addresses; no other value adds a recipient. An"
-                        + " address such as ${copyTo?} is left out if it has no value. The part before the @ must be in ASCII. If the"
-                        + " server refuses one recipient, nobody gets the mail.");
-        group.text(CC, Importance.MEDIUM, "The recipients of copies, written as in mail.to.")
-                .text(BCC, Importance.MEDIUM, "The recipients whom the others don't see, written as in mail.to.")
-                .text(REPLY_TO, Importance.MEDIUM, "The addresses for replies, written as in mail.to.")
+                "The recipients in header syntax, such as ${name?} <${email}>, archive@example.com. A"
+                        + " standalone placeholder may contain one address or an array; no other value can add a"
+                        + " recipient. An optional address such as ${copyTo?} is omitted if missing. The part"
+                        + " before the @ must be ASCII. If the SMTP server rejects one recipient, nobody receives"
+                        + " the email.");
+        group.text(CC, Importance.MEDIUM, "The Cc recipients, in the syntax of mail.to.")
+                .text(BCC, Importance.MEDIUM, "The Bcc recipients, in the syntax of mail.to.")
+                .text(REPLY_TO, Importance.MEDIUM, "The Reply-To addresses, in the syntax of mail.to.")
                 .text(
                         BOUNCE,
                         Importance.LOW,
-                        "The envelope's sender, to which bounces go, such as bounces+${orderId}@example.com. Empty: the"
-                                + " address in mail.from.");
+                        "The envelope sender, which receives bounces, such as bounces+${orderId}@example.com."
+                                + " Defaults to the address in mail.from.");
         required(
                 group,
                 SUBJECT,
-                "The subject, such as Your order ${orderId}. Like a template, it can have variants for locales, such as"
+                "The subject, such as Your order ${orderId}. It can have localised variants, such as"
                         + " mail.subject.de.");
         group.text(
                         Markup.TEXT.option(),
                         Importance.HIGH,
-                        "A Mustache template for the body as plain text, such as Hello {{name}}. Set it, template.html, or both.")
+                        "A Mustache template for the plain text body, such as Hello {{name}}. Set this option,"
+                                + " template.html or both.")
                 .text(
                         Markup.HTML.option(),
                         Importance.HIGH,
-                        "A Mustache template for the body as HTML, in which values are escaped.");
+                        "A Mustache template for the HTML body. Values are escaped.");
         FormatOptions.define(group);
         group.password(
                         HEADERS,
                         Importance.LOW,
-                        "Further headers, as in Auto-Submitted:auto-generated|X-Order:${orderId}. A header that is only a"
-                                + " placeholder such as ${tenant?} is left out if it has no value.")
+                        "Additional headers, such as Auto-Submitted:auto-generated|X-Order:${orderId}. A header"
+                                + " that contains only an optional placeholder such as ${tenant?} is omitted if the value"
+                                + " is missing.")
                 .name(HEADER_SEPARATOR, "|", Importance.LOW, "The separator between the headers.")
                 .list(
                         ATTACHMENTS,
                         Importance.MEDIUM,
-                        "The names of the attachments and inline images, such as logo,invoice. The options"
-                                + " mail.attachments.NAME.* describe each.")
+                        "The names of the attachments and inline images, such as logo,invoice. Configure each"
+                                + " with mail.attachments.NAME.*.")
                 .text(
                         ATTACHMENT,
                         Importance.MEDIUM,
-                        "The content of a single attachment that needs no entry in mail.attachments, written as in"
-                                + " mail.attachments.NAME.content.")
+                        "The content of a single attachment, in the syntax of mail.attachments.NAME.content. It"
+                                + " needs no entry in mail.attachments.")
                 .text(ATTACHMENT_NAME, Importance.MEDIUM, "The attachment's file name, such as invoice-${orderId}.pdf.")
                 .text(
                         ATTACHMENT_TYPE,
                         Importance.LOW,
-                        "The attachment's media type, such as application/pdf. Empty: it follows from the file name.")
+                        "The attachment's media type, such as application/pdf. If empty, it is derived from the"
+                                + " file name.")
                 .add(
                         MAX_BYTES,
                         ConfigDef.Type.INT,
                         10 * 1024 * 1024,
                         Range.between(1, 128 * 1024 * 1024),
                         Importance.LOW,
-                        "The largest size of a mail as it is sent, in which each attachment is a third larger than its bytes. A"
-                                + " larger mail makes the record invalid.")
+                        "The maximum size of an encoded email, in bytes. Encoding enlarges attachments by a"
+                                + " third. A larger email makes the record invalid.")
                 .add(
                         MAX_RECIPIENTS,
                         ConfigDef.Type.INT,
                         50,
                         Range.between(1, 1_000),
                         Importance.LOW,
-                        "The most recipients of a mail, including copies. More make the record invalid.")
+                        "The maximum number of recipients per email, including Cc and Bcc. More make the record"
+                                + " invalid.")
                 .choice(
                         ON_NULL,
                         List.of("ignore", "reject", "fail"),
                         Importance.LOW,
-                        "What to do with a record whose value is null. ignore: skip it (counted as filtered). reject:"
-                                + " the record is invalid. fail: stop the task.");
-        UnavailableValue.define(group, "A record is rejected if its mail would contain the placeholder.");
+                        "How to handle a record with a null value. ignore: the record is counted as filtered."
+                                + " reject: the record is invalid. fail: the task fails.");
+        UnavailableValue.define(group, "A record is rejected if its email would contain the placeholder.");
     }
 
     private static void required(OptionGroup group, String key, String documentation) {

@@ -20,21 +20,21 @@ final class OutcomeOptions {
                 ConfigDef.NO_DEFAULT_VALUE,
                 new ConfigDef.NonEmptyString(),
                 Importance.HIGH,
-                "The name of the delivery table in PostgreSQL, MySQL or MariaDB, with or without a schema. A mail that"
-                        + " it records as sent is never sent again.");
+                "The delivery table in PostgreSQL, MySQL or MariaDB, as table or schema.table. An email"
+                        + " that is recorded there as sent is never sent again.");
         DeliveryOptions.defineDatabase(group);
         group.choice(
                         DeliveryOptions.ON_UNKNOWN,
                         List.of("", "skip", "resend", "fail"),
                         Importance.HIGH,
-                        "What to do with a mail if it is unknown, after a crash or a lost connection, whether the"
-                                + " server has accepted it. This option is required. skip: don't send it again, so it"
-                                + " may be missing; it stays listed until you decide. resend: send it again, so it may"
-                                + " arrive twice. fail: stop the task at the record until you decide.")
+                        "How to handle an email that is in doubt, because a crash or lost connection hid whether"
+                                + " the SMTP server accepted it. This option is required. skip: the email is not resent"
+                                + " and may be lost; it stays listed until you resolve it. resend: the email may arrive"
+                                + " twice. fail: the task fails at the record until you resolve it.")
                 .flag(
                         DeliveryOptions.RESEND_REJECTED,
                         Importance.LOW,
-                        "Whether a replay tries mails again that the delivery table records as rejected.");
+                        "Whether a replay retries emails that the delivery table records as rejected.");
     }
 
     static void defineIds(OptionGroup group) {
@@ -45,12 +45,13 @@ final class OutcomeOptions {
                 -1L,
                 Range.atLeast(-1),
                 Importance.MEDIUM,
-                "The age beyond which a record is too old, in milliseconds by its timestamp; -1 sets no limit.");
+                "The maximum age of a record's timestamp, in milliseconds; -1 sets no limit. See"
+                        + " behavior.on.too.old.");
         TooOldBehavior.defineWithoutDefault(
                 group,
-                "What to do with a record that has no row in the delivery table and is too old by its timestamp. That is one"
-                        + " older than delivery.retention.ms or max.record.age.ms, or older than both a day and all rows of"
-                        + " the table. The default is fail.");
+                "How to handle a record that has no row in the delivery table and is outside the"
+                        + " deduplication window: older than delivery.retention.ms or max.record.age.ms, or older"
+                        + " than both one day and all rows of the table. The default is fail.");
     }
 
     static void defineRetries(OptionGroup group) {
@@ -61,7 +62,7 @@ final class OutcomeOptions {
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "How long the server may defer or refuse one mail before its record is rejected, in"
+                        "How long a deferred or failing email is retried before its record is rejected, in"
                                 + " milliseconds; -1 sets no limit. Outages and throttling don't count.")
                 .add(
                         DeliveryOptions.RULES,
@@ -69,17 +70,18 @@ final class OutcomeOptions {
                         "",
                         ResponseRules.VALIDATOR,
                         Importance.LOW,
-                        "Rules for replies that your server words in its own way, such as reject:554:looks like spam|wait:554:5.2.0."
-                                + " Each rule has a meaning, reply codes, and optionally text that the reply contains; the first match"
-                                + " counts. reject: the record is invalid. retry: the mail is tried again. delay: the same, and"
-                                + " record.retry.timeout.ms doesn't count the time. wait: all records wait.")
+                        "Rules for server-specific replies, such as reject:554:looks like spam|wait:554:5.2.0."
+                                + " Each rule has a meaning, reply codes and an optional string to find in the reply. The"
+                                + " first match applies. reject: the record is invalid. retry: the email is retried."
+                                + " delay: the same, but the time doesn't count towards record.retry.timeout.ms. wait: all"
+                                + " records wait.")
                 .add(
                         DeliveryOptions.ERROR_LENGTH,
                         ConfigDef.Type.INT,
                         0,
                         Range.between(0, 16_384),
                         Importance.MEDIUM,
-                        "How many characters of the server's whole reply are added to the reason in a dead letter. Replies quote"
-                                + " addresses, which the log and the rest of the reason leave out.");
+                        "How many characters of the SMTP server's raw reply to include in a dead letter. Replies"
+                                + " can contain addresses, which the log and the rest of the reason omit.");
     }
 }

@@ -34,71 +34,74 @@ public final class ServerOptions {
                         ConfigDef.NO_DEFAULT_VALUE,
                         null,
                         Importance.HIGH,
-                        "The host of the mail server that takes all mails, such as your company's relay or smtp.example.com.")
+                        "The host name of the SMTP server, such as smtp.example.com.")
                 .add(
                         PORT,
                         ConfigDef.Type.INT,
                         587,
                         Range.between(1, 65_535),
                         Importance.HIGH,
-                        "The server's port. It is usually 465 with tls, and 25 with none.")
+                        "The SMTP server's port, usually 465 with tls and 25 with none.")
                 .choice(
                         SECURITY,
                         Security.STARTTLS,
                         Importance.HIGH,
-                        "starttls: the connection changes to TLS, and nothing is sent to a server that doesn't offer that."
-                                + " tls: the connection uses TLS from its start. none: mails and the login are sent in clear text.")
+                        "The transport security. starttls: the connection is upgraded to TLS, and nothing is"
+                                + " sent if the server doesn't offer it. tls: TLS from the start. none: emails and"
+                                + " credentials are sent unencrypted.")
                 .text(
                         USER,
                         Importance.HIGH,
-                        "The user for the login, with smtp.password or with OAuth 2. Empty: the sink doesn't log in.")
+                        "The user, for smtp.password or OAuth 2. If empty, the sink doesn't authenticate.")
                 .password(PASSWORD, Importance.HIGH, "The user's password.")
                 .text(
                         EHLO_NAME,
                         Importance.LOW,
-                        "The name with which the sink greets the server, such as connect.example.com. Empty: the worker's"
-                                + " host name, which some relays refuse.")
+                        "The name in the EHLO greeting, such as connect.example.com. Defaults to the worker's"
+                                + " host name, which some SMTP servers reject.")
                 .add(
                         DeliveryOptions.IN_FLIGHT,
                         ConfigDef.Type.INT,
                         4,
                         Range.between(1, 100),
                         Importance.MEDIUM,
-                        "How many connections a task keeps open at most. Each sends one mail at a time, so a crash leaves at most"
-                                + " so many mails unknown. Records with the same key are always sent one after the other.")
+                        "The maximum number of connections per task. Each sends one email at a time, so a crash"
+                                + " leaves at most this many emails in doubt. Records with the same key are always sent"
+                                + " sequentially.")
                 .add(
                         DeliveryOptions.RATE,
                         ConfigDef.Type.DOUBLE,
                         0.0,
                         Range.atLeast(0),
                         Importance.MEDIUM,
-                        "How many mails a task begins in a second at most, such as 14 or 0.5; 0 sets no limit.")
+                        "The maximum number of emails per second per task, such as 14 or 0.5; 0 sets no limit.")
                 .add(
                         TIMEOUT,
                         ConfigDef.Type.INT,
                         60_000,
                         UP_TO_AN_HOUR,
                         Importance.LOW,
-                        "How long connecting, logging in and uploading a mail may take together, in milliseconds. After that, the"
-                                + " mail is tried again.")
+                        "The total timeout for connecting, authenticating and uploading an email, in"
+                                + " milliseconds. After a timeout, the email is retried.")
                 .add(
                         FINAL_TIMEOUT,
                         ConfigDef.Type.INT,
                         600_000,
                         UP_TO_AN_HOUR,
                         Importance.LOW,
-                        "How long the sink waits for the server to accept a complete mail, in milliseconds. After that, the mail"
-                                + " is unknown.")
+                        "How long to wait for the SMTP server to accept a complete email, in milliseconds. After"
+                                + " a timeout, the email is in doubt.")
                 .add(
                         DeliveryOptions.BUFFERED,
                         ConfigDef.Type.INT,
                         5_000,
                         Range.between(1, 1_000_000),
                         Importance.LOW,
-                        "How many records without an outcome a task holds before it pauses its partitions.")
+                        "The number of pending records at which a task pauses its partitions.")
                 .enabledFlag(
                         ServerCheck.ENABLED,
                         Importance.LOW,
-                        "Whether validation logs in to the mail server and checks the delivery table. It sends no mail.");
+                        "Whether validation authenticates with the SMTP server and checks the delivery table. It"
+                                + " sends no email.");
     }
 }

@@ -34,10 +34,10 @@ public final class SmtpSinkOptions extends SinkOptions {
     }
 
     private static void define(ConfigDef options) {
-        ServerOptions.define(new OptionGroup(options, "Mail server"));
-        MailOptions.define(new OptionGroup(options, "Mails"));
+        ServerOptions.define(new OptionGroup(options, "SMTP server"));
+        MailOptions.define(new OptionGroup(options, "Emails"));
         OutcomeOptions.defineTable(new OptionGroup(options, "Delivery table"));
-        OutcomeOptions.defineIds(new OptionGroup(options, "Event ids"));
+        OutcomeOptions.defineIds(new OptionGroup(options, "Event IDs"));
         OutcomeOptions.defineRetries(new OptionGroup(options, "Retries"));
         OAuthOptions.define(new OptionGroup(options, "OAuth 2"));
         TlsOptions.addTo(new OptionGroup(options, "TLS"), ServerOptions.TLS);

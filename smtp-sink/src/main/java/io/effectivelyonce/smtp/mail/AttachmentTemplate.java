@@ -85,8 +85,8 @@ final class AttachmentTemplate {
         }
         Optional<byte[]> decoded = value instanceof String text ? Base64Text.decode(text) : Optional.empty();
         return decoded.orElseThrow(() -> new RecordException(
-                "the value is neither bytes nor base64; let the producer write the file's content, because the"
-                        + " sink reads no file or URL"));
+                "the value is neither bytes nor base64; change the producer to write the file's content,"
+                        + " because the sink reads no file or URL"));
     }
 
     private String fileName(SinkRecord record, ValueWriter values) {

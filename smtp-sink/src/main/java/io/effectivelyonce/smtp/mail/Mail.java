@@ -87,6 +87,6 @@ public final class Mail implements Request {
     /** Shows no value of the record. */
     @Override
     public String toString() {
-        return "mail of an event";
+        return "email of an event";
     }
 }

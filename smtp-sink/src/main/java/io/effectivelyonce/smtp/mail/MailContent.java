@@ -75,6 +75,6 @@ public record MailContent(
     /** Shows no value of the record. */
     @Override
     public String toString() {
-        return "content of a mail";
+        return "content of an email";
     }
 }

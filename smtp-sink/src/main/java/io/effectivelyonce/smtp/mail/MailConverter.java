@@ -74,18 +74,19 @@ public final class MailConverter implements RecordConverter<Mail> {
     private void checkRecipients(int count) {
         if (count == 0) {
             throw new RecordException(
-                    "the mail has no recipient; let the producer write an address for " + MailOptions.TO);
+                    "the email has no recipient; change the producer to write an address for " + MailOptions.TO);
         }
         if (count > maxRecipients) {
-            throw new RecordException("the mail has " + count + " recipients, and " + MailOptions.MAX_RECIPIENTS
-                    + " is " + maxRecipients + "; write several events, or raise the option if the server takes more");
+            throw new RecordException(
+                    "the email has " + count + " recipients, and " + MailOptions.MAX_RECIPIENTS + " is " + maxRecipients
+                            + "; write several events, or raise the option if the server accepts more");
         }
     }
 
     private void checkSize(long bytes) {
         if (bytes > maxBytes) {
-            throw new RecordException("the mail has at least " + bytes + " bytes, and " + MailOptions.MAX_BYTES + " is "
-                    + maxBytes + "; make it smaller, or raise the option if the server takes more");
+            throw new RecordException("the email has at least " + bytes + " bytes, and " + MailOptions.MAX_BYTES
+                    + " is " + maxBytes + "; make it smaller, or raise the option if the server accepts more");
         }
     }
 

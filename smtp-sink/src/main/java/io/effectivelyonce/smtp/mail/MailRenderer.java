@@ -105,7 +105,7 @@ public final class MailRenderer {
         List<Mailbox> senders = mailboxes.get(MailContent.FROM);
         if (senders.size() != 1) {
             throw new RecordException(
-                    MailOptions.FROM + ": a mail needs exactly one sender; let the producer write one address");
+                    MailOptions.FROM + ": an email needs exactly one sender; change the producer to write one address");
         }
         return new MailContent(
                 messageId(consumer, eventId, senders.get(0).domain()),
@@ -122,7 +122,7 @@ public final class MailRenderer {
     private Optional<Mailbox> bounceAddress(SinkRecord record) {
         List<Mailbox> mailboxes = bounceAddress.render(record, values);
         if (mailboxes.size() > 1) {
-            throw new RecordException("bounces go to only one address; let the producer write one address");
+            throw new RecordException("bounces go to only one address; change the producer to write one address");
         }
         return mailboxes.stream().findFirst();
     }

@@ -62,7 +62,7 @@ final class MimeComposer {
         try {
             return new MimeComposer().write(mail, date);
         } catch (MessagingException | IOException e) {
-            throw new IllegalStateException("writing a valid mail to memory does not fail", RedactedException.of(e));
+            throw new IllegalStateException("writing a valid email to memory does not fail", RedactedException.of(e));
         }
     }
 

@@ -47,8 +47,8 @@ public final class HeaderText {
     public static String requireValid(String text) {
         if (CONTROL_CHARACTER.matcher(text).find()) {
             throw new RecordException(
-                    "a value has a line break or another control character, which a mail's header can't contain; remove"
-                            + " it in the producer, or move the value to the body");
+                    "a value has a line break or another control character, which an email's header can't"
+                            + " contain; remove it in the producer, or move the value to the body");
         }
         return requireUnicode(text);
     }

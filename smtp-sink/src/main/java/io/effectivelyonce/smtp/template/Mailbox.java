@@ -58,8 +58,9 @@ public record Mailbox(String name, String address) {
 
     private static RecordException invalid() {
         return new RecordException(
-                "a value is not one e-mail address such as ann@example.com; correct it, or write several addresses as an"
-                        + " array. The part before the @ must be in ASCII, and a domain with ß must be in Punycode");
+                "a value is not one email address such as ann@example.com; correct it, or write several"
+                        + " addresses as an array. The part before the @ must be in ASCII, and a domain with ß"
+                        + " must be in Punycode");
     }
 
     public String domain() {

@@ -58,40 +58,40 @@ public final class DeliveryOptions {
         group.enabledFlag(
                         CREATE,
                         Importance.LOW,
-                        "Whether to create the delivery table if it is missing, and to add its column response if that is needed."
-                                + " Unless you set this option to true, the task fails if the table is missing or empty although"
-                                + " Kafka has earlier records that the sink would have sent.")
+                        "Whether to create the delivery table if it is missing, and add its response column if"
+                                + " needed. Unless you set this option to true explicitly, the task fails if the table is"
+                                + " missing or empty while Kafka has earlier records that the sink would have sent.")
                 .text(
                         CONSUMER,
                         Importance.HIGH,
-                        "The consumer name, under which events are recorded in the delivery table. An event is sent"
-                                + " once for each consumer name, so never change it.")
+                        "The consumer name under which the delivery table stores events. Each event is sent once"
+                                + " per name, so changing the name can send events again.")
                 .add(
                         URL,
                         ConfigDef.Type.STRING,
                         "",
                         DriverSettingsValidator.URL_SPELLINGS,
                         Importance.HIGH,
-                        "The JDBC URL of the delivery table's database, as in"
-                                + " jdbc:postgresql://host:5432/database or jdbc:mysql://host:3306/database. It must"
-                                + " not contain credentials.")
-                .text(USER, Importance.HIGH, "The role for the connection to the delivery table's database.")
-                .password(PASSWORD, Importance.HIGH, "The password of the role.")
+                        "The JDBC URL of the delivery table's database, such as"
+                                + " jdbc:postgresql://host:5432/database or jdbc:mysql://host:3306/database. It must not"
+                                + " contain credentials.")
+                .text(USER, Importance.HIGH, "The database user for the delivery table.")
+                .password(PASSWORD, Importance.HIGH, "The password of that database user.")
                 .add(
                         RETENTION,
                         ConfigDef.Type.LONG,
                         -1L,
                         (ConfigDef.Validator) DeliveryOptions::requireDay,
                         Importance.MEDIUM,
-                        "How long the results of requests are kept in the delivery table, in milliseconds: at least a"
-                                + " day (86400000), or -1 to keep them forever. Keep them longer than the topics keep"
-                                + " their records, because behavior.on.too.old applies to older records.");
+                        "The retention period of the delivery table, in milliseconds: at least one day"
+                                + " (86400000), or -1 to keep results forever. Set it longer than the topics' retention"
+                                + " period, because behavior.on.too.old applies to older records.");
     }
 
     /** Checks the name of the delivery table and the address of its database. */
     public static void check(OptionValues values, OptionRules rules) {
         rules.ifSet(TABLE).requires(URL);
-        rules.ifSet(URL).requires(TABLE, "name a table, such as deliveries");
+        rules.ifSet(URL).requires(TABLE, "specify a table, such as deliveries");
         values.optional(URL)
                 .flatMap(new DriverSettingsValidator(NAMES)::urlProblem)
                 .ifPresent(problem -> rules.report(URL, problem));
@@ -122,9 +122,9 @@ public final class DeliveryOptions {
                 -1,
                 (ConfigDef.Validator) DeliveryOptions::requireAttempt,
                 Importance.MEDIUM,
-                "How often a record is tried before it is rejected; -1 sets no limit. Attempts during an outage count"
-                        + " too, so a long outage rejects every record that arrives meanwhile. Throttling doesn't"
-                        + " count, and a restart of the task begins the count again.");
+                "The maximum number of attempts before a record is rejected; -1 sets no limit. Attempts"
+                        + " during an outage count, so a long outage rejects every record that arrives meanwhile."
+                        + " Throttled attempts don't count, and a task restart resets the count.");
     }
 
     private static void requireAttempt(String key, Object value) {

@@ -23,39 +23,36 @@ public final class OAuthOptions {
     private OAuthOptions() {}
 
     public static void define(OptionGroup group) {
-        group.text(
-                        TOKEN_URL,
-                        Importance.MEDIUM,
-                        "The address for fetching tokens, such as https://login.example.com/oauth2/token.")
-                .text(CLIENT_ID, Importance.MEDIUM, "The client's id at the token server.")
-                .password(CLIENT_SECRET, Importance.MEDIUM, "The client's secret at the token server.")
+        group.text(TOKEN_URL, Importance.MEDIUM, "The token endpoint, such as https://login.example.com/oauth2/token.")
+                .text(CLIENT_ID, Importance.MEDIUM, "The OAuth 2 client ID.")
+                .password(CLIENT_SECRET, Importance.MEDIUM, "The OAuth 2 client secret.")
                 .text(
                         SCOPE,
                         Importance.LOW,
-                        "The scope to request. Empty: none is sent. Confluent's connector sends 'any'.")
+                        "The scope to request. If empty, no scope is sent. Confluent's connector sends 'any'.")
                 .choice(
                         AUTH_MODE,
                         List.of("header", "url"),
                         Importance.LOW,
-                        "How the client's id and secret are sent to the token server. header: with basic authentication. url: in the"
-                                + " body, as client_id and client_secret.")
+                        "How the client ID and secret are sent to the token server. header: with basic"
+                                + " authentication. url: in the body, as client_id and client_secret.")
                 .flag(
                         RAW,
                         Importance.LOW,
-                        "Whether basic authentication uses the id and secret unchanged. By default they are"
-                                + " form-encoded, which some token servers don't expect.")
+                        "Whether basic authentication sends the client ID and secret without form encoding."
+                                + " Enable it if the token server doesn't decode them.")
                 .password(
                         FIELDS,
                         Importance.LOW,
-                        "Additional fields of the token request, such as"
-                                + " audience=https://api.example.com&resource=mails. They are sent unchanged, so write"
-                                + " a + in a value as %2B. With grant_type=refresh_token&refresh_token=TOKEN, a refresh"
-                                + " token replaces the grant client_credentials. The sink stores no new refresh token,"
-                                + " so the token server must accept the same one again.")
+                        "Additional fields for the token request, such as"
+                                + " audience=https://api.example.com&resource=mails. They are sent unchanged, so write +"
+                                + " in a value as %2B. To use a refresh token instead of the client_credentials grant, add"
+                                + " grant_type=refresh_token&refresh_token=TOKEN. The sink never stores a new refresh"
+                                + " token, so the token server must allow reuse.")
                 .password(
                         TOKEN_HEADERS,
                         Importance.LOW,
-                        "Additional headers of the token request, such as X-Tenant:shop|Accept:application/json.")
+                        "Additional headers for the token request, such as X-Tenant:shop|Accept:application/json.")
                 .name(
                         TOKEN_HEADER_SEPARATOR,
                         "|",
@@ -65,7 +62,7 @@ public final class OAuthOptions {
                         TOKEN_PROPERTY,
                         "access_token",
                         Importance.LOW,
-                        "The field of the token server's response that contains the token.");
+                        "The field that contains the token in the token server's response.");
     }
 
     /** Checks the form of the address and of the headers. */
@@ -73,8 +70,8 @@ public final class OAuthOptions {
         if (values.isSet(TOKEN_URL) && !isUrl(values.text(TOKEN_URL))) {
             rules.refuse(
                     TOKEN_URL,
-                    "must start with http:// or https:// and name a host, without"
-                            + " credentials, as in https://login.example.com/oauth2/token");
+                    "must start with http:// or https:// and a host, without credentials, as in"
+                            + " https://login.example.com/oauth2/token");
         }
         rules.parse(TOKEN_HEADERS, headers -> TokenHeaders.parse(headers, values.text(TOKEN_HEADER_SEPARATOR)));
     }

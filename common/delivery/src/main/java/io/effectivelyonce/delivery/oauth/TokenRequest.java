@@ -98,7 +98,7 @@ final class TokenRequest implements OAuthTokens.Server {
             return "; check the proxy's user and password";
         }
         if (isBusy(response)) {
-            return "; it is busy or fails, so see its log if that lasts";
+            return "; it is busy or failing, so see its log if this persists";
         }
         if (CertificateRejection.matches(response.status(), response.body())) {
             return "; it requires a client certificate that it trusts, so check the option that ends in"

@@ -143,14 +143,14 @@ public abstract class DeliveryTable extends PluginTable {
                         name.sql())
                 + " " + keepingRowsOf(newTable) + ";";
         return Optional.of(this + " has no column " + String.join(", ", missing)
-                + ". Stop whatever writes to it, copy its ids to a new table as the connector's user, and set "
+                + ". Stop whatever writes to it, copy its IDs to a new table as the connector's user, and set "
                 + DeliveryOptions.TABLE + "=" + newTable
                 + (hasStatus
                         ? ". An event whose status isn't 'sent' becomes unknown, so change that word if yours differs"
                         : ". Every row counts as sent, so add a condition if that isn't true")
                 + (present.containsKey("event_id")
                         ? ""
-                        : ", and put the column with the event's id in place of the selected event_id")
+                        : ", and put the column with the event's ID in place of the selected event_id")
                 + ". Run: " + sql);
     }
 

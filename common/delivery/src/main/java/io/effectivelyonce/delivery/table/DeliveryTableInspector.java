@@ -161,7 +161,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
             return DeliveryTable.of(config).dismiss(connection, id);
         })) {
             throw new ConnectException(
-                    "a task is sending event " + id + " at this moment; try again when it has an outcome");
+                    "a task is sending event " + id + " at this moment; try again when the request has completed");
         }
     }
 

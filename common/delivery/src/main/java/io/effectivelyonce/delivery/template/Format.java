@@ -36,7 +36,7 @@ enum Format {
     /** Returns the error for a tag that begins like these sections. A question mark would hide that mistake. */
     static RecordException missingField(String name) {
         return new RecordException(
-                "{{" + name + "}} is missing; let the producer write the field, or format a value as in"
+                "{{" + name + "}} is missing; change the producer to write the field, or format a value as in"
                         + " {{#format.money}}{{total}}{{/format.money}}, with one of "
                         + Stream.of(values()).map(Format::tag).collect(Collectors.joining(", ")));
     }

@@ -57,16 +57,20 @@ public final class FormatOptions {
                         LOCALE,
                         DEFAULT_LOCALE.toLanguageTag(),
                         Importance.MEDIUM,
-                        "The locale in which templates format values, such as de-CH, or ${locale ?? de} for the record's. It"
-                                + " also chooses among options with a suffix: template.html.de-CH, then template.html.de, then"
-                                + " template.html. A missing or unknown locale gets the default after ??, or else the options"
-                                + " without a suffix and the formats of en-US.")
+                        "The locale for formatting values, such as de-CH, or ${locale ?? de} to read it from the"
+                                + " record. It also selects localised options: template.html.de-CH, then template.html.de,"
+                                + " then template.html. A missing or unknown locale falls back to the default after ??, or"
+                                + " else to the options without a suffix and en-US formats.")
                 .text(
                         TIMEZONE,
                         Importance.MEDIUM,
-                        "The time zone that format.date and format.datetime require, such as Europe/Berlin or ${timezone ?? UTC}."
-                                + " A missing or unknown zone gets the default after ??. A time without an offset is shown as it stands.")
-                .text(CURRENCY, Importance.MEDIUM, "The currency that format.money needs, such as EUR or ${currency}.");
+                        "The time zone, such as Europe/Berlin or ${timezone ?? UTC}. Required for format.date"
+                                + " and format.datetime. A missing or unknown zone falls back to the default after ??."
+                                + " Timestamps without an offset are not converted.")
+                .text(
+                        CURRENCY,
+                        Importance.MEDIUM,
+                        "The currency, such as EUR or ${currency}. Required for format.money.");
     }
 
     /** Checks the constants and the defaults of placeholders, and that the formats have a currency and a time zone. */
@@ -149,7 +153,7 @@ public final class FormatOptions {
         boolean hasDefaults = timezone.placeholders().noneMatch(each -> each.isRequired() || each.isOptional());
         Optional<ZoneId> zone = parseZone(withDefaults(timezone));
         if (!hasDefaults || zone.isEmpty()) {
-            throw new RecordException(TIMEZONE + " doesn't give " + A_TIMEZONE
+            throw new RecordException(TIMEZONE + " doesn't yield " + A_TIMEZONE
                     + "; correct the record, or add a default, as in ${zone ?? Europe/Berlin}");
         }
         return zone.get();
@@ -163,8 +167,8 @@ public final class FormatOptions {
                 .findFirst()
                 .ifPresent(missing -> {
                     throw new RecordException(CURRENCY + ": " + missing
-                            + " has no value; let the producer write it, or add a default, as in ${" + missing.name()
-                            + " ?? EUR}");
+                            + " has no value; change the producer to write it, or add a default, as in ${"
+                            + missing.name() + " ?? EUR}");
                 });
         return parseCurrency(render(CURRENCY, currency, record, values))
                 .orElseThrow(() -> invalid(CURRENCY, A_CURRENCY));
@@ -181,7 +185,7 @@ public final class FormatOptions {
     }
 
     private static RecordException invalid(String option, String expected) {
-        return new RecordException(option + " doesn't give " + expected + "; correct the option or the record");
+        return new RecordException(option + " doesn't yield " + expected + "; correct the option or the record");
     }
 
     private static Optional<ZoneId> parseZone(String text) {

@@ -94,9 +94,9 @@ public final class MustacheTemplate {
             throw new RecordException(
                     "the result of " + variant.option() + " " + JsonText.problem(e) + "; correct the record");
         } catch (IOException e) {
-            throw new RecordException(
-                    variant.option() + " doesn't give valid JSON; put quotes around text, as in \"{{name}}\", and"
-                            + " separate elements with {{^-last}},{{/-last}}");
+            throw new RecordException(variant.option()
+                    + " doesn't produce valid JSON; put quotes around text, as in \"{{name}}\", and separate"
+                    + " elements with {{^-last}},{{/-last}}");
         }
     }
 

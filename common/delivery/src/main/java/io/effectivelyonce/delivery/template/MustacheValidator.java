@@ -23,7 +23,7 @@ final class MustacheValidator implements Mustache.Visitor {
             depth += tag.group().endsWith("/") ? -1 : 1;
             if (depth > MAX_DEPTH) {
                 throw new IllegalArgumentException(
-                        "has more than " + MAX_DEPTH + " sections within each other; write them one after another");
+                        "has more than " + MAX_DEPTH + " nested sections; write them one after another");
             }
         }
     }
@@ -35,7 +35,7 @@ final class MustacheValidator implements Mustache.Visitor {
         }
         if (text.contains("${")) {
             throw new IllegalArgumentException(
-                    "has a placeholder with ${, which isn't filled here; write it as in {{value.name}}");
+                    "has a placeholder with ${, which isn't supported here; write it as in {{value.name}}");
         }
     }
 

@@ -92,11 +92,12 @@ record MustacheValue(
         if (!jsonHint.isEmpty()) {
             return new RecordException(name + " is missing in its section" + jsonHint);
         }
-        return new RecordException(name + " is missing; let the producer write the field, or add a"
-                + " question mark to its name if it may be missing"
-                + (item.present() && innerTag.isShort()
-                        ? ". For a field outside of this section write " + innerTag.selector()
-                        : ""));
+        return new RecordException(
+                name + " is missing; change the producer to write the field, or add a question mark to its name"
+                        + " if it may be missing"
+                        + (item.present() && innerTag.isShort()
+                                ? ". For a field outside of this section write " + innerTag.selector()
+                                : ""));
     }
 
     /**

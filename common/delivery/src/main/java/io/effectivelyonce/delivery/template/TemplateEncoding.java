@@ -21,8 +21,8 @@ public final class TemplateEncoding {
             if (text.contains("\0") || text.contains("\uFFFD")) {
                 rules.refuse(
                         option,
-                        "has the character NUL or U+FFFD, which text gets if it is read in the wrong encoding; save"
-                                + " its file as UTF-8, and set the option again");
+                        "has the character NUL or U+FFFD, which indicates that it was read in the wrong"
+                                + " encoding; save its file as UTF-8, and set the option again");
             }
         }
     }

@@ -111,8 +111,9 @@ final class TemplateTimes {
 
     private static RecordException noTime() {
         return new RecordException(
-                "the value is not a date such as 2026-11-30, a time such as 2026-11-30T10:00:00Z, or seconds or"
-                        + " milliseconds since 1970 with at least ten digits; let the producer write one of these. For"
-                        + " Debezium's days and microseconds, use a converter with schemas in the source and the sink");
+                "the value is not a date such as 2026-11-30, a timestamp such as 2026-11-30T10:00:00Z,"
+                        + " or seconds or milliseconds since 1970 with at least ten digits; change the producer to"
+                        + " write one of these. For Debezium's days and microseconds, use a converter with schemas"
+                        + " in the source and the sink");
     }
 }

@@ -148,7 +148,7 @@ public final class ValueWriter {
                     + placeholder
                             .selector()
                             .nearMiss(record, SelectedValue.missing())
-                            .orElse("let the producer write it, or write ${" + placeholder.selector()
+                            .orElse("change the producer to write it, or write ${" + placeholder.selector()
                                     + "?} if it may be missing"));
         }
         return found;

@@ -156,7 +156,7 @@ class SecurityIT {
             impatient.put("retry.timeout.ms", "300");
             try (SinkTaskHarness task = TestConfigs.start(guarded.url(), impatient)) {
                 assertThat(task.awaitFailureAt(topic.product("p1", 1)))
-                        .hasMessageContaining("credentials are refused")
+                        .hasMessageContaining("credentials are rejected")
                         .hasMessageNotContaining("d3Jvbmc=");
             }
             Map<String, String> right = Map.of(

@@ -163,7 +163,7 @@ class SamplesIT {
                 "{\"to\": \"warehouse\", \"html\": \"${template.html}\"}"));
         try (SinkTaskHarness second = start("sink-emails.json", copy)) {
             assertThat(second.write(order).deadLetters().get(0).reason())
-                    .containsSubsequence("probably delivered", "receiver first", "corrected", "idempotency.key.prefix");
+                    .containsSubsequence("probably delivered", "endpoint first", "corrected", "idempotency.key.prefix");
         }
 
         copy.putAll(Map.of("idempotency.key.prefix", "warehouse-", "redrive.dead.letters", "true"));

@@ -101,7 +101,7 @@ class OutagesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "429, 'status 429. All records wait 3\\d\\d s, as the receiver requests'",
+        "429, 'status 429. All records wait 3\\d\\d s, as the endpoint requests'",
         "409, 'status 409. The records with the same key wait;'"
     })
     void theLogShowsWhichRecordsWaitAndHowLong(int status, String line) {

@@ -45,7 +45,7 @@ class RefusedRecordsTest {
                 assertThat(letter.record().value()).isEqualTo("bad");
                 assertThat(letter.reason())
                         .contains(
-                                "the receiver refuses the request",
+                                "the endpoint rejects the request",
                                 "status " + status,
                                 "response.error.max.length=1000")
                         .doesNotContain("Zoe");

@@ -73,7 +73,7 @@ class StoredFailureIT extends AbstractCommandIT {
         send("o-1", id, PAYMENT);
         awaitOffset(1);
         assertThat(run("dead-letters list NAME").exits(1).out())
-                .containsSubsequence("why: the request has failed, but", "check with the receiver", "status 500")
+                .containsSubsequence("why: the request has failed, but", "check with the endpoint", "status 500")
                 .doesNotContain("compare the record");
         charging = true;
         status = 200;

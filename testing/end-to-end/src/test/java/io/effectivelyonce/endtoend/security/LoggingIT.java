@@ -164,7 +164,7 @@ from generate_series(1, 6) n""");
 
     @ParameterizedTest
     @CsvSource(delimiter = '#', commentCharacter = '!', textBlock = """
-source               # DEBUG # Poll set no rows as published and read batch .*6 rows, .* in \\d+ ms
+source               # DEBUG # Poll marked no rows as published and read batch .*6 rows, .* in \\d+ ms
 source               # DEBUG # Connect confirmed batch .*: 6 published, 0 dropped
 source               # TRACE # Row .*: published as logged-\\d@0
 source               # DEBUG # Routing events of table .*outbox to topic logged
@@ -180,7 +180,7 @@ es-versioned-sink    # DEBUG # PUT .*/logged ended in \\d+ ms: status 200
 es-versioned-sink    # TRACE # Record logged-\\d@\\d: rejected
 idempotent-http-sink # DEBUG # POST for logged-\\d@\\d with \\d+ bytes ended in \\d+ ms: delivered
 idempotent-http-sink # DEBUG # Repeating logged-\\d@\\d in \\d+ ms: status 429
-idempotent-http-sink # DEBUG # Pausing all requests for \\d+ ms: the receiver has asked
+idempotent-http-sink # DEBUG # Pausing all requests for \\d+ ms: the endpoint has asked
 idempotent-http-sink # DEBUG # Transaction with \\d attempts and \\d results committed
 idempotent-http-sink # TRACE # Record logged-\\d@\\d: rejected
 """)
