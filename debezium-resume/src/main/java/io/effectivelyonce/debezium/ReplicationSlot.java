@@ -55,8 +55,8 @@ record ReplicationSlot(Connection connection, String name, String publication) {
     }
 
     /**
-     * Returns whether the slot has a transaction with this id and commit time, up to the position {@code lastCommit} or
-     * directly after it. A new primary uses the ids and positions of lost transactions again, but not with the same
+     * Returns whether the slot has a transaction with this ID and commit time, up to the position {@code lastCommit} or
+     * directly after it. A new primary uses the IDs and positions of lost transactions again, but not with the same
      * microsecond. So finding the transaction proves that this server has the log that Debezium has read.
      */
     boolean hasTransaction(long id, long commitMicros, String lastCommit) throws SQLException {

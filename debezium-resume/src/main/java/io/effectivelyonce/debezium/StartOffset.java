@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * commit leaves the next task the same decision.
  *
  * <p>After a failover, the stored offset may belong to a part of the write-ahead log that was lost. So the task
- * <i>searches</i> the replication slot for the offset's transaction, by its id and commit time. If the search finds it,
+ * <i>searches</i> the replication slot for the offset's transaction, by its ID and commit time. If the search finds it,
  * the offset stays; otherwise it moves to the slot's position. A search can take long, and {@link SearchLimit} keeps it
  * from being repeated for ever.
  */

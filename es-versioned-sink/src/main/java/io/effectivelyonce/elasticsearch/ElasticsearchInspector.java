@@ -214,7 +214,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
 
     @Override
     protected DetachedTask newTask(Map<String, String> props, TaskPurpose purpose) {
-        // An index can't be made to take a version that it refuses, so this sink lacks the choice "apply".
+        // An index can't be made to take a version that it rejects, so this sink lacks the choice "apply".
         Map<String, String> taskProps = new LinkedHashMap<>(props);
         taskProps.replace(TooOldBehavior.OPTION, "apply", "reject");
         return new DetachedTask(new VersionedElasticsearchSinkTask(), taskProps, purpose);

@@ -16,7 +16,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Writes records as documents to Elasticsearch or OpenSearch, each with an external version from the record. So a
- * record that arrives twice, late or out of order never restores an older state of its document: the server refuses it
+ * record that arrives twice, late or out of order never restores an older state of its document: the server rejects it
  * with a version conflict, which counts as success.
  *
  * <p>An offset is committed only after its record has an outcome. While the server is unavailable, writes are retried.

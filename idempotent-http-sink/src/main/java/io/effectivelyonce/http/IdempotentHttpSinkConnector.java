@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Sends each record as one HTTP request, with its event id as idempotency key, so that a replayed record has no second
- * effect. For receivers without idempotency keys, a database table records which requests were sent.
+ * Sends each record as one HTTP request, with its event ID as idempotency key, so that a replayed record has no second
+ * effect. For endpoints without idempotency keys, a database table records which requests were sent.
  *
- * <p>Guarantees: an offset is committed only after its record has an outcome; during an outage of the receiver all
+ * <p>Guarantees: an offset is committed only after its record has an outcome; during an outage of the endpoint all
  * records wait; an invalid record doesn't affect others and is handled by Connect's {@code errors.tolerance}; records
  * with the same key are sent in order.
  */
@@ -33,7 +33,7 @@ public final class IdempotentHttpSinkConnector extends AbstractSinkConnector {
 
     @Override
     protected Map<String, String> serverProblems(AcceptedOptions accepted) {
-        return new ReceiverValidator(accepted, stepTimeout).problems();
+        return new EndpointValidator(accepted, stepTimeout).problems();
     }
 
     @Override

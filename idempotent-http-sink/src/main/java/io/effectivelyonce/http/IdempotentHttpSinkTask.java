@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Converts records to requests and hands them to the writer. The receiver doesn't have to be available at the start.
+ * Converts records to requests and hands them to the writer. The endpoint doesn't have to be available at the start.
  */
 public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryRequest> {
     /** Token servers normally respond much faster. */

@@ -72,7 +72,7 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
         }
         Map<String, String> columns = new LinkedHashMap<>(rows.columns(record));
         if (sizeOf(columns) > room) {
-            // The record has the event id and the key already, so their columns are the first to go.
+            // The record has the event ID and the key already, so their columns are the first to go.
             columns.remove(names.id(), error.eventId());
             columns.remove(names.key(), key.value() instanceof Number number ? number.toString() : key.value());
         }
@@ -126,7 +126,7 @@ record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKe
         return used;
     }
 
-    /** The reason without the table, the event id and the column, which have headers of their own. */
+    /** The reason without the table, the event ID and the column, which have headers of their own. */
     private static String shortReason(InvalidRowException error, long room) {
         String reason = "should be " + error.expected() + ", found " + error.found();
         return ValueSize.of(reason) <= room ? reason : FALLBACK_REASON;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * Determines the topic of an event. If the whole route value matches the regular expression, the topic is the
  * replacement; otherwise it is the route value itself. A name that the broker would refuse makes the row invalid,
- * because the producer would otherwise stop the task, whatever the options say.
+ * because the producer would otherwise fail the task, whatever the options say.
  */
 final class TopicRouter {
     private final Pattern regex;

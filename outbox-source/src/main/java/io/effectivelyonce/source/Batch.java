@@ -184,7 +184,7 @@ final class Batch {
         }
     }
 
-    /** Names the batch by its id, which is its source offset, and by the primary keys of its first and last rows. */
+    /** Names the batch by its ID, which is its source offset, and by the primary keys of its first and last rows. */
     @Override
     public String toString() {
         return rows.isEmpty()

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * Otherwise they would be published without end.
  *
  * <p>A row is <em>pending</em> while the source's query selects it. {@link ReadRows} has three things for each row as
- * it was read: its key, a <em>digest</em> of its values, and the id of the transaction that wrote it. A row is updated
- * only if it is unchanged, which its transaction id shows cheaply, and otherwise its digest. A key alone isn't enough,
+ * it was read: its key, a <em>digest</em> of its values, and the ID of the transaction that wrote it. A row is updated
+ * only if it is unchanged, which its transaction ID shows cheaply, and otherwise its digest. A key alone isn't enough,
  * because after a failover a serial key can belong to another event.
  */
 final class BatchUpdater {
@@ -56,9 +56,9 @@ final class BatchUpdater {
      *     the source keeps its unfinished batches
      */
     void setAsPublished(Outbox outbox, String batch, ReadRows read, boolean removeStoredBatch) throws SQLException {
-        // A server that lacks the batch has lost commits, and gives out the ids of their transactions again.
+        // A server that lacks the batch has lost commits, and gives out the IDs of their transactions again.
         boolean serverHasBatch = removeStoredBatch && outbox.state().remove(connection, batch);
-        // So a row's transaction id (xmin in PostgreSQL) shows that it is unchanged only if the server has the batch.
+        // So a row's transaction ID (xmin in PostgreSQL) shows that it is unchanged only if the server has the batch.
         ReadRows rows = serverHasBatch ? read : read.withoutTransactionIds();
         RowUpdater updater = outbox.updater();
         int updated = updater.setAsPublished(connection, rows);
@@ -96,7 +96,7 @@ final class BatchUpdater {
 
     /**
      * Prepares rows for {@link #setAsPublished} if the table's primary key may have changed since they were read.
-     * Returns them without their transaction ids, so that only their digests identify them, or returns no rows if their
+     * Returns them without their transaction IDs, so that only their digests identify them, or returns no rows if their
      * keys find none. This may roll the transaction back and begin it again.
      */
     ReadRows identifiedByDigest(Outbox outbox, ReadRows rows) throws SQLException {

@@ -42,7 +42,7 @@ public final class OutboxInspector implements AutoCloseable {
     /**
      * A row of the outbox.
      *
-     * @param id the text of its event id; bytes as a UUID or as hexadecimal digits
+     * @param id the text of its event ID; bytes as a UUID or as hexadecimal digits
      * @param record the change event that the connector's transforms get
      */
     public record Entry(String id, OutboxRowState state, SourceRecord record) {}
@@ -124,7 +124,7 @@ public final class OutboxInspector implements AutoCloseable {
     }
 
     /**
-     * Gives the consumer the rows with these event ids, in the order of the primary key. No transaction is open
+     * Gives the consumer the rows with these event IDs, in the order of the primary key. No transaction is open
      * meanwhile.
      */
     public void withIds(Collection<String> ids, Consumer<Entry> consumer) throws SQLException {

@@ -182,7 +182,7 @@ final class OutboxPoller {
                 : SqlStateClassifier.ofStatement(config.connection().kind(), "polling table " + config.table(), thrown);
         Optional<String> grants = session == null ? Optional.empty() : session.missingGrants(thrown);
         disconnect();
-        String reason = failure.getMessage() + "; " + grants.orElseGet(() -> remedy(failure));
+        String reason = failure.getMessage() + "; " + grants.orElseGet(() -> fix(failure));
         if (!mayBeTemporary && failure.kind() == DatabaseException.Kind.CONFIGURATION) {
             throw new ConnectException(reason);
         }
@@ -194,7 +194,7 @@ final class OutboxPoller {
      * The shared hints for an error that a row causes speak of inserts, and would send the operator to a sequence or a
      * partition.
      */
-    private String remedy(DatabaseException failure) {
+    private String fix(DatabaseException failure) {
         if (failure.reason().kind() != DatabaseException.Kind.RECORD
                 && failure.reason() != FailureCause.RECORD_OR_TABLE) {
             return hints.of(failure);

@@ -120,7 +120,7 @@ final class OutboxSession implements AutoCloseable {
         }
     }
 
-    /** A refusal leaves the outbox without an owner, so that the next task refuses it again. */
+    /** A refusal leaves the outbox without an owner, so that the next task rejects it again. */
     private void checkTakeover() throws SQLException {
         Optional<String> refusal = new Advice(outbox, dialect, config).takeoverRefusal(connection);
         if (refusal.isPresent()) {

@@ -134,7 +134,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     /**
      * After a commit, Connect confirms every record of a batch, or none if it has dropped them all. But Kafka's
      * producer can report a commit without the last records, if its thread is held up just after it has found nothing
-     * to send. Their rows must not be set as published, or their events would be lost.
+     * to send. Their rows must not be marked as published, or their events would be lost.
      */
     private void requireWholeTransaction() {
         if (batch.isPartlyConfirmed()) {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Decides when a task needs a new producer, because the brokers may forget its transactional id. They do so after a
+ * Decides when a task needs a new producer, because the brokers may forget its transactional ID. They do so after a
  * long <em>silence</em>, which is the time since the last transaction with records, and the producer's next batch then
  * fails. Only a restart gives a task a new producer, so the task requests one from {@link TaskRestarter}.
  *
@@ -16,12 +16,12 @@ final class ProducerSilence {
     /** After this silence the task is restarted. It is well within the week that brokers wait by default. */
     private static final Duration RESTART_AFTER = Duration.ofDays(1);
 
-    /** No broker forgets an id this soon, so a shorter silence can't explain a failure. */
+    /** No broker forgets an ID this soon, so a shorter silence can't explain a failure. */
     private static final Duration MAY_EXPIRE_AFTER = Duration.ofSeconds(1);
 
     private final InstantSource clock;
     private Instant silentSince;
-    /** Whether a transaction has ever ended. Without exactly-once support none does, and there is no id to expire. */
+    /** Whether a transaction has ever ended. Without exactly-once support none does, and there is no ID to expire. */
     private boolean transactional;
     /** Whether the batch in flight is the first after a silence of more than {@link #MAY_EXPIRE_AFTER}. */
     private boolean afterSilence;
@@ -49,7 +49,7 @@ final class ProducerSilence {
     }
 
     /**
-     * Whether the task should be restarted before its id expires. It stays true until {@link #restartRequested} is
+     * Whether the task should be restarted before its ID expires. It stays true until {@link #restartRequested} is
      * called.
      */
     boolean becomesTooLong() {

@@ -36,7 +36,7 @@ import org.apache.kafka.connect.sink.SinkConnector;
 
 /**
  * Tells the CLI what the SMTP sink would send for a record, and what its delivery table shows. It never contacts the
- * mail server.
+ * SMTP server.
  */
 public final class SmtpInspector extends SinkInspector<Mail> {
     /** The CLI finds the SMTP sink through this class, with a {@code ServiceLoader}. */
@@ -115,7 +115,7 @@ public final class SmtpInspector extends SinkInspector<Mail> {
                 .toList();
     }
 
-    /** A mail replaces no other. */
+    /** An email replaces no other. */
     @Override
     protected WriteSet writeSetOf(ConvertedRecord<Mail> read) {
         return WriteSet.of(Set.of(), WriteSet.Scope.NONE);

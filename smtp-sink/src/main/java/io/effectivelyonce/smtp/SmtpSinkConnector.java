@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Sends each record as one e-mail. SMTP has no idempotency key, so a database table records which mails were sent, and
- * each mail is accepted once or is reported as unknown.
+ * Sends each record as one email. SMTP has no idempotency key, so a database table records which emails were sent, and
+ * each email is accepted once or is reported as unknown.
  */
 public final class SmtpSinkConnector extends AbstractSinkConnector {
     private final Duration stepTimeout;

@@ -1,2 +1,2 @@
-/** The sink that sends records as e-mails over SMTP. */
+/** The sink that sends records as emails over SMTP. */
 package io.effectivelyonce.smtp;

@@ -9,30 +9,30 @@ public enum AttemptOutcome {
     /** The record is rejected at once. */
     INVALID,
     /**
-     * The receiver refuses this request. It is tried a few times, because one broken server among several may refuse
+     * The endpoint rejects this request. It is tried a few times, because one broken server among several may refuse
      * valid requests.
      */
     REFUSED,
-    /** The receiver responds with an error that may be temporary. */
+    /** The endpoint responds with an error that may be temporary. */
     FAILED,
     /**
-     * The same, but it says nothing about the receiver's health: a conflict, a deferred recipient, or a "not found"
+     * The same, but it says nothing about the endpoint's health: a conflict, a deferred recipient, or a "not found"
      * that can't be trusted yet.
      */
     UNRESOLVED,
     /**
-     * A temporary error that usually concerns all records, as when a mail server is full. It counts against a record
-     * only while the receiver accepts others.
+     * A temporary error that usually concerns all records, as when an SMTP server is full. It counts against a record
+     * only while the endpoint accepts others.
      */
     DEFERRED,
-    /** The receiver refuses the account, the address or the method. That is rarely the fault of one record. */
+    /** The endpoint rejects the account, the address or the method. That is rarely the fault of one record. */
     MISCONFIGURED,
-    /** An outage in which the receiver refuses the credentials, unless it does so for only one record. */
+    /** An outage in which the endpoint rejects the credentials, unless it does so for only one record. */
     FORBIDDEN,
     /** Records with this key have to wait, and nothing is wrong. */
     DELAYED,
     /**
-     * An outage: the receiver can't be reached, its gateway responds for it, or it refuses the credentials with a
+     * An outage: the endpoint can't be reached, its gateway responds for it, or it rejects the credentials with a
      * status that is to be retried.
      */
     UNAVAILABLE,
@@ -48,8 +48,8 @@ public enum AttemptOutcome {
     /** An outage for which all records wait at once. */
     PAUSED,
     /**
-     * The receiver works, and wants fewer requests. All records wait, also if their attempts are limited, unless
-     * {@link ReceiverHealth} finds that only this record is throttled.
+     * The endpoint works, and wants fewer requests. All records wait, also if their attempts are limited, unless
+     * {@link EndpointHealth} finds that only this record is throttled.
      */
     THROTTLED;
 
@@ -57,7 +57,7 @@ public enum AttemptOutcome {
         return this == DELIVERED || this == DUPLICATE;
     }
 
-    /** Whether the receiver itself has responded with an error, so that the record may be the cause. */
+    /** Whether the endpoint itself has responded with an error, so that the record may be the cause. */
     boolean isError() {
         return this == REFUSED || this == FAILED || this == UNRESOLVED || this == DEFERRED || this == MISCONFIGURED;
     }

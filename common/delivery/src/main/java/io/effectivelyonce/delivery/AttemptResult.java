@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param mayBeDone whether the request may have been processed although it has failed
  * @param cause the status of the response, or a word if there was none; the label of the metric
  * @param message what happened, for logs; contains nothing of the record, the headers or the response body
- * @param pause the pause that the receiver requests
+ * @param pause the pause that the endpoint requests
  * @param excerpt what the user wants kept of the response; never logged
  * @param keyConflict whether the response may mean that the idempotency key was used with another body
  * @param atOnce whether the next attempt needs no pause, and this one doesn't count as a failure
@@ -34,17 +34,17 @@ public record AttemptResult(
     /** The cause of an attempt that was not made, because the sink has no credentials. */
     public static final String NO_CREDENTIALS = "credentials";
 
-    /** The result of an attempt of which it is known whether the receiver has processed it. */
+    /** The result of an attempt of which it is known whether the endpoint has processed it. */
     public static AttemptResult of(AttemptOutcome outcome, String cause, String message) {
         return create(outcome, false, cause, message);
     }
 
-    /** The result of a failed attempt that the receiver may have processed all the same. */
+    /** The result of a failed attempt that the endpoint may have processed all the same. */
     public static AttemptResult inDoubt(AttemptOutcome outcome, String cause, String message) {
         return create(outcome, true, cause, message);
     }
 
-    /** The result of an attempt that the receiver has accepted. */
+    /** The result of an attempt that the endpoint has accepted. */
     public static AttemptResult delivered(String cause) {
         return of(AttemptOutcome.DELIVERED, cause, "");
     }
@@ -72,7 +72,7 @@ public record AttemptResult(
                 origin);
     }
 
-    /** Whether the receiver has only asked the sink to wait, for all records or for those with this key. */
+    /** Whether the endpoint has only asked the sink to wait, for all records or for those with this key. */
     boolean isThrottling() {
         return !mayBeDone
                 && (outcome == AttemptOutcome.THROTTLED

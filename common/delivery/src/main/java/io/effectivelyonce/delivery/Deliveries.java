@@ -50,7 +50,7 @@ final class Deliveries<R extends Request> {
     /** The pause before a request that another task has claimed is looked up again. */
     private static final long CLAIM_RETRY = Duration.ofMillis(500).toNanos();
 
-    /** How long results wait to be written together with the next attempts, while the receiver has enough to do. */
+    /** How long results wait to be written together with the next attempts, while the endpoint has enough to do. */
     private static final long RESULT_WAIT = Duration.ofMillis(50).toNanos();
 
     private static final String REVOKED = "its partition was revoked";
@@ -58,7 +58,7 @@ final class Deliveries<R extends Request> {
     private final DeliveryQueue<R> queue = new DeliveryQueue<>();
 
     /** Decides from the results of all records whether all requests pause, and whether there is an outage. */
-    private final ReceiverHealth health;
+    private final EndpointHealth health;
 
     private final RequestLimits limits;
 
@@ -94,7 +94,7 @@ final class Deliveries<R extends Request> {
     /** Whether {@link #stop} was called. The requests in flight still get their results stored. */
     private boolean stopping;
 
-    /** Whether the receiver has confirmed a request of this task, so that an HTML page isn't its usual response. */
+    /** Whether the endpoint has confirmed a request of this task, so that an HTML page isn't its usual response. */
     private boolean hasConfirmedRequest;
 
     /** @param sendBefore the time from which too little of the lease is left to send the request */
@@ -111,7 +111,7 @@ final class Deliveries<R extends Request> {
             RandomGenerator random) {
         long now = nanos.getAsLong();
         this.policy = new RetryPolicy(config, sender.statuses(), random);
-        this.health = new ReceiverHealth(
+        this.health = new EndpointHealth(
                 policy.newBackoff(),
                 config.maxRequestedPause(),
                 !policy.limitsAttempts(),
@@ -148,7 +148,7 @@ final class Deliveries<R extends Request> {
             beginNext(now);
         }
         flushIfDue(now);
-        long pause = limits.pauseLeft(now); // for the receiver's health or for the limit on requests per second
+        long pause = limits.pauseLeft(now); // for the endpoint's health or for the limit on requests per second
         if (pause > 0 && hasFailing() && !isStopped()) {
             // A duplicate needs no request and no claim, so it goes from the queue to onDuplicate during the pause.
             duplicates.proceed();
@@ -215,7 +215,7 @@ final class Deliveries<R extends Request> {
 
     private void beginNext(long now) {
         while (!isStopped() && !preparing && limits.canClaim(claimed.size(), now)) {
-            // A probe is a single request that tests whether the receiver works again, after several records failed.
+            // A probe is a single request that tests whether the endpoint works again, after several records failed.
             boolean needsProbe = health.isProbing() && health.allFail();
             Optional<Delivery<R>> next = needsProbe ? queue.nextProbe(now) : queue.next(now);
             if (next.isEmpty()) {
@@ -251,7 +251,7 @@ final class Deliveries<R extends Request> {
         // This counts towards record.max.attempts. Without a request, there is no response for failures().add to judge.
         delivery.failures().countAttempt(failure);
         // noAttemptLeft is empty while decideUnknown must decide about a doubt. It uses the time only to see whether
-        // the receiver still knows the idempotency key of the request in doubt.
+        // the endpoint still knows the idempotency key of the request in doubt.
         if (policy.noAttemptLeft(delivery, began).isPresent()) {
             // Only the store can say whether the record is a duplicate. If it isn't one, onGiven asks again and
             // stores the rejection, unless the claim has found a doubt for decideUnknown.
@@ -373,7 +373,7 @@ final class Deliveries<R extends Request> {
     }
 
     /**
-     * Decides what to do if an earlier attempt may have been processed, and the receiver wouldn't recognise another
+     * Decides what to do if an earlier attempt may have been processed, and the endpoint wouldn't recognise another
      * one.
      */
     private void decideUnknown(Delivery<R> delivery, long now) {
@@ -382,7 +382,7 @@ final class Deliveries<R extends Request> {
                 delivery.clearDoubt();
                 sendRequest(delivery, now);
             }
-            // The sender asks the receiver whether it has processed the request, and clears the doubt if it hasn't.
+            // The sender asks the endpoint whether it has processed the request, and clears the doubt if it hasn't.
             case RECONCILE -> sender.reconcile(delivery, beginRequest(delivery, now));
             case SKIP ->
                 storeFailure(delivery, RequestStatus.UNKNOWN, () -> endTurnWithOutcome(delivery, Outcome.FILTERED));
@@ -492,7 +492,7 @@ final class Deliveries<R extends Request> {
     // STORING
 
     /**
-     * {@code behavior.on.unknown} doesn't decide about a page. If the receiver confirms with it, every request would be
+     * {@code behavior.on.unknown} doesn't decide about a page. If the endpoint confirms with it, every request would be
      * repeated without end, and during maintenance every request would be skipped.
      */
     private void storeUnknownThenFailAtPage(Delivery<R> delivery) {

@@ -15,7 +15,7 @@ import java.util.Set;
  * A record whose request is being sent, with the results of its attempts so far.
  *
  * <p>The table is the optional delivery table, in which all tasks claim events (see {@code RequestStore}). An attempt
- * either sends the request, or only asks the receiver's {@code reconcile.url} what became of an earlier one.
+ * either sends the request, or only asks the endpoint's {@code reconcile.url} what became of an earlier one.
  *
  * <p>The row has an attempt number, of which {@link #attemptNumber} is this task's copy. A claim raises the number by
  * one. An attempt that finds a doubt and sends nothing takes its number back. Without a table the number is always 0.
@@ -41,7 +41,7 @@ public final class Delivery<R extends Request> {
     /** Things that can happen to a record repeatedly, but that the sink counts or reacts to only the first time. */
     public enum Once {
         FAILURE,
-        /** The receiver was busy or has requested a pause, which the first time is taken to concern all records. */
+        /** The endpoint was busy or has requested a pause, which the first time is taken to concern all records. */
         THROTTLING,
         TOO_OLD,
         /** The doubt was reported. Unlike the other constants, this one is forgotten when the doubt is cleared. */
@@ -60,7 +60,7 @@ public final class Delivery<R extends Request> {
      * @param first when the first of them was sent
      * @param latest when the last of them ended, or when this task learned of it
      * @param reason what happened, for messages
-     * @param sentEvent the id of another event, which the receiver has processed, to check {@code reconcile.url} with
+     * @param sentEvent the ID of another event, which the endpoint has processed, to check {@code reconcile.url} with
      */
     public record Doubt(long first, long latest, String reason, Optional<String> sentEvent) {}
 
@@ -195,7 +195,7 @@ public final class Delivery<R extends Request> {
     }
 
     /**
-     * Forgets the doubt, after the receiver, the operator or the configuration has decided about it.
+     * Forgets the doubt, after the endpoint, the operator or the configuration has decided about it.
      * {@link #earlierBody} stays until the table, too, grants an attempt without a doubt.
      */
     public void clearDoubt() {

@@ -34,7 +34,7 @@ final class DeliveryResults<R extends Request> {
         outcomes.add(new WriteResult.Done<>(record, outcome));
     }
 
-    /** The record is invalid. If the task stops at it, nothing more may be sent. */
+    /** The record is invalid. If the task fails at it, nothing more may be sent. */
     void rejected(PendingRecord<R> record, RecordException fault) {
         outcomes.add(new WriteResult.Rejected<>(record, fault));
         if (tolerance.stopsAt(fault)) {

@@ -43,7 +43,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     private final Runnable removeShutdownHook;
 
     /**
-     * Starts the threads, without contacting the receiver or the database.
+     * Starts the threads, without contacting the endpoint or the database.
      *
      * @param senders creates the sender from the thread on which it must run its callbacks, and the request store; the
      *     sender is closed with the writer
@@ -86,7 +86,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
         }
     }
 
-    /** Returns the check for two events with one id, if the delivery table or the receiver compares ids. */
+    /** Returns the check for two events with one ID, if the delivery table or the endpoint compares IDs. */
     public static <R extends Request> List<OutcomeCheck<R>> checks(DeliveryConfig config, Map<String, String> props) {
         if ((config.deliveryTable().isEmpty() && !config.reliesOnKeys())
                 || config.eventId().isOfCoordinates()) {
@@ -124,8 +124,8 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     }
 
     /**
-     * Ends the writer within {@code atMost}, unless a working delivery table still awaits the result of an attempt. A
-     * receiver may take longer to respond than a stop may last, so that result is recorded in the background, and the
+     * Ends the writer within {@code atMost}, unless a working delivery table still awaits the result of an attempt. An
+     * endpoint may take longer to respond than a stop may last, so that result is recorded in the background, and the
      * worker's exit waits for it. Otherwise each stop would leave requests in doubt.
      */
     @Override

@@ -7,7 +7,7 @@ import io.effectivelyonce.delivery.table.RequestStore;
 
 /**
  * Looks up waiting records in the request store while no request may be sent. A failing record holds the committed
- * offset back, so after a restart the task reads all records behind it again. Those that were sent need no receiver,
+ * offset back, so after a restart the task reads all records behind it again. Those that were sent need no endpoint,
  * and would otherwise fill the task and keep it from reading the new ones. Used only by the delivery thread.
  */
 final class DuplicateFinder<R extends Request> {

@@ -32,7 +32,7 @@ final class EventAttempts {
     private final boolean redrive;
 
     /**
-     * Whether event ids are made of offsets, so that the new records of a recreated topic would look like duplicates.
+     * Whether event IDs are made of offsets, so that the new records of a recreated topic would look like duplicates.
      */
     private final boolean detectsReusedOffsets;
 
@@ -61,7 +61,7 @@ final class EventAttempts {
     }
 
     /**
-     * Returns the error with which the record is rejected or stops the task, if the answer calls for one.
+     * Returns the error with which the record is rejected or fails the task, if the answer calls for one.
      *
      * <ul>
      *   <li>{@code Given}: the request may be sent. If the record is too old all the same, that is reported.
@@ -69,7 +69,7 @@ final class EventAttempts {
      *   <li>{@code Sent}: the record is a duplicate, unless it belongs to another topic of the same name.
      *   <li>{@code Rejected}: an earlier request was rejected, which is an error.
      *   <li>{@code Unwritable}: the table can't store the event, which is an error.
-     *   <li>{@code Refused}: the connector's options don't fit the stored ones, which stops the task.
+     *   <li>{@code Refused}: the connector's options don't fit the stored ones, which fails the task.
      *   <li>{@code Taken}: another task has claimed the event, which is no error.
      * </ul>
      */

@@ -21,7 +21,7 @@ final class FailingRecords<R extends Request> {
     private static final Logger LOG = LoggerFactory.getLogger(FailingRecords.class);
 
     private final RetryConfig retry;
-    private final ReceiverHealth health;
+    private final EndpointHealth health;
     private final Statuses statuses;
     private final DeliveryMetrics metrics;
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
@@ -32,7 +32,7 @@ final class FailingRecords<R extends Request> {
     /** When the first failure after the last outcome of any record happened, in nanoseconds; empty if none has. */
     private OptionalLong withoutOutcomeSince = OptionalLong.empty();
 
-    FailingRecords(RetryConfig retry, ReceiverHealth health, Statuses statuses, DeliveryMetrics metrics) {
+    FailingRecords(RetryConfig retry, EndpointHealth health, Statuses statuses, DeliveryMetrics metrics) {
         this.statuses = statuses;
         this.retry = retry;
         this.health = health;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The failed attempts of one record, and which of them count against the record instead of the receiver.
+ * The failed attempts of one record, and which of them count against the record instead of the endpoint.
  *
  * <ul>
  *   <li>A <em>failure</em> is any attempt without success. {@link #countAttempt} counts it towards
@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  *   <li>A <em>refusal</em> is a failure that blames this request ({@link #isRefusal}). {@link RetryPolicy} rejects the
  *       record after a fixed number of refusals.
  *   <li>An <em>error</em> is a failure that the record may have caused ({@link #mayBeCausedByRecord}), and after which
- *       the receiver requests no pause. The time between consecutive errors counts towards
+ *       the endpoint requests no pause. The time between consecutive errors counts towards
  *       {@code record.retry.timeout.ms}.
  * </ul>
  *
@@ -40,7 +40,7 @@ final class Failures {
     private AttemptResult lastAttempt;
 
     /** Adds an attempt that was sent at {@code sent} and has failed now. */
-    void add(AttemptResult result, ReceiverHealth health, long sent, long now) {
+    void add(AttemptResult result, EndpointHealth health, long sent, long now) {
         checkWhetherOthersSucceeded(result.outcome(), health, sent);
         boolean suspectsRecord = suspectsRecord(result.outcome(), health);
         boolean isError = suspectsRecord
@@ -56,19 +56,19 @@ final class Failures {
     }
 
     /** Updates {@link #othersSucceeded()}, which looks back to the record's first negative response. */
-    private void checkWhetherOthersSucceeded(AttemptOutcome outcome, ReceiverHealth health, long sent) {
+    private void checkWhetherOthersSucceeded(AttemptOutcome outcome, EndpointHealth health, long sent) {
         if (isNegativeResponse(outcome) && firstNegativeSent.isEmpty()) {
             firstNegativeSent = OptionalLong.of(sent);
         }
         othersSucceeded = firstNegativeSent.stream().anyMatch(health::succeededAfter);
     }
 
-    /** Whether the receiver itself has responded with REFUSED, FAILED, UNRESOLVED, DEFERRED or MISCONFIGURED. */
+    /** Whether the endpoint itself has responded with REFUSED, FAILED, UNRESOLVED, DEFERRED or MISCONFIGURED. */
     private static boolean isNegativeResponse(AttemptOutcome outcome) {
         return outcome.isError();
     }
 
-    private boolean isRefusal(AttemptResult result, ReceiverHealth health) {
+    private boolean isRefusal(AttemptResult result, EndpointHealth health) {
         return switch (result.outcome()) {
             case REFUSED -> true;
             // A refused account, address or credential concerns all records, unless others succeed meanwhile.
@@ -77,22 +77,22 @@ final class Failures {
         };
     }
 
-    private boolean mayBeCausedByRecord(AttemptResult result, ReceiverHealth health) {
+    private boolean mayBeCausedByRecord(AttemptResult result, EndpointHealth health) {
         boolean isUnavailableForItAlone =
                 hasSuccessSincePreviousFailure(health) && result.outcome() == AttemptOutcome.UNAVAILABLE;
         return isRefusal(result, health) || isNegativeResponse(result.outcome()) || isUnavailableForItAlone;
     }
 
-    /** Whether the receiver has worked for another request between this record's previous failure and this one. */
-    private boolean hasSuccessSincePreviousFailure(ReceiverHealth health) {
+    /** Whether the endpoint has worked for another request between this record's previous failure and this one. */
+    private boolean hasSuccessSincePreviousFailure(EndpointHealth health) {
         return lastEnded.stream().anyMatch(health::succeededAfter);
     }
 
-    /** Whether no outage of the receiver explains this failure. */
-    private boolean suspectsRecord(AttemptOutcome outcome, ReceiverHealth health) {
+    /** Whether no outage of the endpoint explains this failure. */
+    private boolean suspectsRecord(AttemptOutcome outcome, EndpointHealth health) {
         if (outcome == AttemptOutcome.DEFERRED) {
-            // DEFERRED usually concerns all records, as when a mail server is full. Such a server can accept a few
-            // mails and be full again, so a success counts only until another record fails for its first time.
+            // DEFERRED usually concerns all records, as when an SMTP server is full. Such a server can accept a few
+            // emails and be full again, so a success counts only until another record fails for its first time.
             return othersSucceeded && !health.hasNewFailures();
         }
         // It is an outage if several different records have all failed in a row. Even then, a record that has failed

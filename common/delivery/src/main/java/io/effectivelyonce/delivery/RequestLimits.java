@@ -16,7 +16,7 @@ final class RequestLimits {
     private static final long MAX_BYTES_BEING_CLAIMED = 4 << 20;
 
     /**
-     * Only a receiver that responds faster than this loses much time while the database commits, so only then are
+     * Only an endpoint that responds faster than this loses much time while the database commits, so only then are
      * requests recorded ahead.
      */
     private static final Duration FAST = Duration.ofMillis(50);
@@ -29,7 +29,7 @@ final class RequestLimits {
 
     private static final int AHEAD_WITHOUT_KEYS = 2;
 
-    private final ReceiverHealth health;
+    private final EndpointHealth health;
     private final InFlightLimit limit;
     private final long requestTimeout;
     private final RequestRate rate;
@@ -42,7 +42,7 @@ final class RequestLimits {
     private int beingClaimed;
     private long bytesBeingClaimed;
 
-    RequestLimits(DeliveryConfig config, ReceiverHealth health, InFlightLimit limit, long now) {
+    RequestLimits(DeliveryConfig config, EndpointHealth health, InFlightLimit limit, long now) {
         int withTable = config.reliesOnKeys() ? AHEAD_WITH_KEYS : AHEAD_WITHOUT_KEYS;
         this.health = health;
         this.limit = limit;

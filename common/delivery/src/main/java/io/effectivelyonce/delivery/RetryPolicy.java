@@ -20,10 +20,10 @@ import java.util.random.RandomGenerator;
  * <ul>
  *   <li>Its failed attempts, which {@code record.max.attempts} limits.
  *   <li>Its <em>refusals</em>, which the constants here limit. A refusal has the outcome REFUSED (status 400, a "not
- *       found", or a server error that the receiver declares permanent), or else MISCONFIGURED or FORBIDDEN while other
+ *       found", or a server error that the endpoint declares permanent), or else MISCONFIGURED or FORBIDDEN while other
  *       requests succeed.
  *   <li>The duration of its <em>errors</em>, which {@code record.retry.timeout.ms} limits. An error is any failure that
- *       the record may have caused, unless the receiver requests a pause.
+ *       the record may have caused, unless the endpoint requests a pause.
  * </ul>
  *
  * <p>Refusals and errors don't count while an outage explains them. No method changes anything. All times are on the
@@ -47,7 +47,7 @@ final class RetryPolicy {
     private static final int REFUSALS_OF_CONFIGURATION = 8;
 
     /**
-     * For a "not found" while no request succeeds, because a gateway may have lost its route to the receiver. With the
+     * For a "not found" while no request succeeds, because a gateway may have lost its route to the endpoint. With the
      * default pauses, these refusals take four to five minutes.
      */
     private static final int REFUSALS_OF_ROUTE = 20;
@@ -59,7 +59,7 @@ final class RetryPolicy {
     private final Duration maxRequested;
     private final Duration keyWindow;
 
-    /** Whether the receiver recognises a repeated request by its idempotency key, for as long as {@link #keyWindow}. */
+    /** Whether the endpoint recognises a repeated request by its idempotency key, for as long as {@link #keyWindow}. */
     private final boolean keyed;
 
     private final OptionalInt maxAttempts;
@@ -67,14 +67,14 @@ final class RetryPolicy {
     private final boolean keepsResponses;
 
     /**
-     * {@link #REFUSALS_OF_ROUTE} only if the records come from their topics. A re-drive and the CLI's other writes
-     * don't wait for a route, because a person waits and can try again.
+     * {@link #REFUSALS_OF_ROUTE} only if the records come from their topics. A redrive and the CLI's other writes don't
+     * wait for a route, because a person waits and can try again.
      */
     private final int refusalsOfRoute;
 
     /**
      * Whether there is a delivery table. With one, an idempotent method doesn't count as harmless, because the table is
-     * also used for receivers where a second PUT or DELETE has a second effect.
+     * also used for endpoints where a second PUT or DELETE has a duplicate side effect.
      */
     private final boolean hasTable;
 
@@ -98,14 +98,14 @@ final class RetryPolicy {
         return new Backoff(retry.first(), retry.longest(), random);
     }
 
-    /** The nanoseconds for which the receiver asks the record to wait, as far as the options allow. */
+    /** The nanoseconds for which the endpoint asks the record to wait, as far as the options allow. */
     long requestedPause(AttemptResult result) {
         return Math.min(result.pause().orElse(Duration.ZERO).toNanos(), maxRequested.toNanos());
     }
 
     /**
      * Whether another attempt has no second effect: none is in doubt, the method is idempotent (RFC 9110, 9.2.2), or
-     * the receiver still remembers the key. The last hundredth of the window is left for the request to arrive.
+     * the endpoint still remembers the key. The last hundredth of the window is left for the request to arrive.
      */
     boolean isHarmlessToSend(Delivery<?> delivery, long now) {
         return delivery.doubt().isEmpty()
@@ -176,7 +176,7 @@ final class RetryPolicy {
                         .orElse(""));
     }
 
-    /** Adds a warning to the reason if the receiver has, or may have, processed the request after all. */
+    /** Adds a warning to the reason if the endpoint has, or may have, processed the request after all. */
     private String withDoubt(String why, Delivery<?> delivery, AttemptResult result) {
         if (keyed && result.keyConflict()) {
             return RecordException.PROBABLY_DELIVERED

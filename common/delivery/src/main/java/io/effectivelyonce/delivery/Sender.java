@@ -20,7 +20,7 @@ public interface Sender<R extends Request> {
         throw new UnsupportedOperationException("this sink rejects behavior.on.unknown=reconcile");
     }
 
-    /** To be called for each request that the receiver has processed, at whatever time. */
+    /** To be called for each request that the endpoint has processed, at whatever time. */
     default void delivered(Delivery<R> delivery) {}
 
     /** Says what the causes in this sender's results mean. */
@@ -29,6 +29,6 @@ public interface Sender<R extends Request> {
     /** Cancels the attempts in flight. Any thread may call this method. */
     void close();
 
-    /** Cancels the attempts that the receiver can't have processed yet, because the task is stopping. */
+    /** Cancels the attempts that the endpoint can't have processed yet, because the task is stopping. */
     default void cancelHarmlessAttempts() {}
 }

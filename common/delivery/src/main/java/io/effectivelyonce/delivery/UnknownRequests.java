@@ -57,7 +57,7 @@ final class UnknownRequests {
         return choice;
     }
 
-    /** The failure with which the task stops at such a request. */
+    /** The failure with which the task fails at such a request. */
     RecordException failure(Delivery<?> delivery) {
         return new RecordException(
                 RecordException.Reaction.FAIL,
@@ -67,7 +67,7 @@ final class UnknownRequests {
                         + " table to sent or to not_done, and restart the task" + statuses.cautionIfUnknown());
     }
 
-    /** The failure with which the task stops at an HTML page, if it can't safely send the request again. */
+    /** The failure with which the task fails at an HTML page, if it can't safely send the request again. */
     RecordException failureAtPage(AttemptResult page) {
         return new RecordException(
                 RecordException.Reaction.FAIL,
@@ -79,7 +79,7 @@ final class UnknownRequests {
     }
 
     /**
-     * The failure with which the task stops at a response whose body contradicts its status.
+     * The failure with which the task fails at a response whose body contradicts its status.
      *
      * @param result has the reported failure as its excerpt
      */

@@ -67,7 +67,7 @@ final class BulkAttempt {
     private boolean serverError;
     /** The last index that wasn't ready because the configuration seems to be wrong. */
     private Optional<NotReady> misconfiguredIndex = Optional.empty();
-    /** The error that stops the task. It is thrown only after the results of this attempt have been reported. */
+    /** The error that fails the task. It is thrown only after the results of this attempt have been reported. */
     private Optional<ConnectException> failure = Optional.empty();
 
     /** @param limit decides how many operations a request may have */
@@ -110,7 +110,7 @@ final class BulkAttempt {
     /**
      * Sends the operations. An attempt runs only once.
      *
-     * @throws ConnectException if a mistake in the configuration has to stop the task
+     * @throws ConnectException if a mistake in the configuration has to fail the task
      */
     Result run(List<QueuedOperation> operations) throws InterruptedException {
         parts.add(operations);

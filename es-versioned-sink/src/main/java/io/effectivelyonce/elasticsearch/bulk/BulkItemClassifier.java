@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * pipeline whose model isn't deployed also causes it.
  */
 final class BulkItemClassifier {
-    /** Finds the last match, because the message contains the id before it, and the id may contain anything. */
+    /** Finds the last match, because the message contains the ID before it, and the ID may contain anything. */
     private static final Pattern CURRENT_VERSION = Pattern.compile(".*current version \\[(\\d{1,19})]", Pattern.DOTALL);
 
     /** Parts of error types that are caused by disks, shards, nodes or the network, not by a document. */
@@ -147,7 +147,7 @@ final class BulkItemClassifier {
         if (reason.startsWith("only write ops with an op_type of create are allowed in data streams")) {
             return new ItemResult.Misconfigured(error
                     + ": this is a data stream, which accepts no writes with versions; specify an index in "
-                    + DocumentOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY);
+                    + DocumentOptions.INDEX + IndexOptions.WRITE_ONCE_FIX);
         }
         return invalid(operation, item);
     }

@@ -57,7 +57,7 @@ final class BulkResultHandler {
         });
     }
 
-    /** Rejects an invalid record. If the task stops at this record, later records of its partition aren't sent. */
+    /** Rejects an invalid record. If the task fails at this record, later records of its partition aren't sent. */
     void rejected(QueuedOperation queued, RecordException error) {
         if (tolerance.stopsAt(error)) {
             queue.removeAndStop(queued);

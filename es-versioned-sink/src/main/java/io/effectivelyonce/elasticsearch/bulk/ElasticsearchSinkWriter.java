@@ -31,8 +31,8 @@ import org.apache.kafka.connect.errors.ConnectException;
  * Writes operations to the server with several {@link BulkWorker}s in parallel. That is safe because each write has a
  * version, and the queue never has two operations on the same document in flight.
  *
- * <p>When the task stops at an invalid record, later records may already have been sent, but no more are sent. That is
- * harmless: after a restart they are sent again, and the server refuses them as duplicates because of their versions.
+ * <p>When the task fails at an invalid record, later records may already have been sent, but no more are sent. That is
+ * harmless: after a restart they are sent again, and the server rejects them as duplicates because of their versions.
  */
 public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperation> {
     private final HttpTransport transport;
@@ -40,7 +40,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
     private final OperationQueue queue;
     private final InFlightRequests inFlight = new InFlightRequests();
     private final List<TaskThread> threads = new ArrayList<>();
-    /** Present if ids or versions consist of offsets, so that a recreated topic has to be noticed. */
+    /** Present if IDs or versions consist of offsets, so that a recreated topic has to be noticed. */
     private final Optional<IndexCheckpoints> checkpoints;
 
     /** Starts the workers. The server isn't contacted before there is a record. */

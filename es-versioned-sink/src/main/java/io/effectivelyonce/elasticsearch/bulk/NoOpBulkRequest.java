@@ -12,7 +12,7 @@ import java.util.Optional;
  * <ul>
  *   <li>It requires an alias, so a missing index isn't created.
  *   <li>If there is an alias, the operation requires a sequence number that no shard reaches, which causes a conflict.
- *   <li>Its document is empty but valid JSON, because Elasticsearch 8 refuses the whole request if its pipeline can't
+ *   <li>Its document is empty but valid JSON, because Elasticsearch 8 rejects the whole request if its pipeline can't
  *       parse a document.
  * </ul>
  */

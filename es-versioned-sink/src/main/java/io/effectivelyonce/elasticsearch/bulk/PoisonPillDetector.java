@@ -96,13 +96,13 @@ final class PoisonPillDetector {
         return true;
     }
 
-    private void reject(QueuedOperation queued, String reason, String problem, String remedy) {
+    private void reject(QueuedOperation queued, String reason, String problem, String fix) {
         DocumentKey key = queued.operation().key();
         resultHandler.rejected(
                 queued,
                 new RecordException("the document (index " + key.index() + ", "
                                 + queued.operation().bytes() + " bytes) " + problem
-                                + "; " + remedy)
+                                + "; " + fix)
                         .withReason(reason));
     }
 }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class ShardClient {
     private static final Logger LOG = LoggerFactory.getLogger(ShardClient.class);
 
-    /** The lowest possible version, so that an existing document with this id isn't deleted. */
+    /** The lowest possible version, so that an existing document with this ID isn't deleted. */
     private static final long VERSION = 0;
 
     private static final int UNAUTHORIZED = 401;

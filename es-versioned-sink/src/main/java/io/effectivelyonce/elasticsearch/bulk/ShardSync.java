@@ -21,7 +21,7 @@ import java.util.Map;
  *
  * <ol>
  *   <li>One operation per shard makes the primary sync its translog to disk, including all earlier operations. It
- *       deletes the id {@code effectively-once-sync}, which no document has.
+ *       deletes the ID {@code effectively-once-sync}, which no document has.
  *   <li>If there are replicas, the {@link GlobalCheckpoints} show when they have these operations as well.
  *   <li>The primary must be the same from before the conflict until the end, because a new one may lack the document.
  * </ol>
@@ -31,7 +31,7 @@ import java.util.Map;
  * {@link BulkWorker} has its own instance.
  *
  * <p>A document that is written once can't be overwritten, so its operation is retried until the replicas have caught
- * up. If the server refuses the sync or doesn't show the checkpoints, the operation is sent once more, and its second
+ * up. If the server rejects the sync or doesn't show the checkpoints, the operation is sent once more, and its second
  * conflict counts as success without a confirmation.
  */
 final class ShardSync {

@@ -15,7 +15,7 @@ sealed interface SyncResult {
     record Synced(long primaryTerm, long sequenceNumber, int copies) implements SyncResult {}
 
     /**
-     * The server refuses the operation, for instance because this user may write but not delete. Or the index has no
+     * The server rejects the operation, for instance because this user may write but not delete. Or the index has no
      * sequence numbers, and gives a negative one, which every replica would seem to have reached.
      */
     record Refused() implements SyncResult {}

@@ -117,7 +117,7 @@ public final class HttpTransport implements ClusterClient {
                 nodes.reachable(node);
                 return response;
             }
-            // The time decides, because a node that hangs in the TLS handshake fails like one that refuses connections.
+            // The time decides, because a node that hangs in the TLS handshake fails like one that rejects connections.
             // Half of the timeout suffices, so that a timer which rounds down is recognised too.
             if (System.nanoTime() - start < minTimeoutNanos / 2) {
                 nodes.unreachable(node);

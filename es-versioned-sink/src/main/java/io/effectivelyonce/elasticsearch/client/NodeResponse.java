@@ -87,7 +87,7 @@ public sealed interface NodeResponse {
             return CertificateRejection.matches(status, body);
         }
 
-        /** The reason and the remedy if a proxy or a gateway hasn't let the client through to the node. */
+        /** The reason and the fix if a proxy or a gateway hasn't let the client through to the node. */
         public Optional<String> whyGatewayDenies() {
             if (status == 407) {
                 return Optional.of("the proxy rejects its credentials; check proxy.username and proxy.password");

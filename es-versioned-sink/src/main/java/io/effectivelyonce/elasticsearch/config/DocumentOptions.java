@@ -16,7 +16,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** Options that determine the index, id, version and content of a document, and deletes. */
+/** Options that determine the index, ID, version and content of a document, and deletes. */
 public final class DocumentOptions {
     public static final String INDEX = IndexOptions.INDEX;
     static final String TOPIC_MAP = "topic.index.map";

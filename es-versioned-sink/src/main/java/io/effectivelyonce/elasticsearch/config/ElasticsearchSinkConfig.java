@@ -105,12 +105,12 @@ public final class ElasticsearchSinkConfig {
         return values.getList(WriteOnceOptions.TIMESTAMP_FIELD);
     }
 
-    /** Whether topic, partition and offset are the document id instead of {@link #idFrom}. */
+    /** Whether topic, partition and offset are the document ID instead of {@link #idFrom}. */
     public boolean ignoresKey() {
         return values.getBoolean(DocumentOptions.KEY_IGNORE);
     }
 
-    /** The selectors whose values together are the document id. */
+    /** The selectors whose values together are the document ID. */
     public List<Selector> idFrom() {
         return values.getList(DocumentOptions.ID_FROM).stream()
                 .map(Selector::parse)
@@ -132,7 +132,7 @@ public final class ElasticsearchSinkConfig {
         return ignoresKey() || target().writesOnce() ? Optional.empty() : Optional.of(Truncates.of(values));
     }
 
-    /** The selector of the routing value; empty if the id determines the shard. */
+    /** The selector of the routing value; empty if the ID determines the shard. */
     public Optional<Selector> routingFrom() {
         return values.optional(DocumentOptions.ROUTING_FROM).map(Selector::parse);
     }
@@ -219,7 +219,7 @@ public final class ElasticsearchSinkConfig {
     }
 
     /**
-     * Whether offsets are the versions of documents whose ids could occur in several topics. Offsets of two topics
+     * Whether offsets are the versions of documents whose IDs could occur in several topics. Offsets of two topics
      * can't be compared.
      */
     public boolean comparesOffsets() {
@@ -229,7 +229,7 @@ public final class ElasticsearchSinkConfig {
     }
 
     /**
-     * Whether ids or versions consist of the offsets that the task reads in order, which a recreated topic would use
+     * Whether IDs or versions consist of the offsets that the task reads in order, which a recreated topic would use
      * again.
      */
     public boolean dependsOnOffsets() {

@@ -134,7 +134,7 @@ final class ElasticsearchTraits extends SinkTraits {
     public List<EditRule> editRules(SinkTraits edited, boolean keepsTargets) {
         ElasticsearchTraits later = (ElasticsearchTraits) edited;
         boolean otherMethod = writesOnce != later.writesOnce;
-        // The id of a document that is written once is the id of its event.
+        // The ID of a document that is written once is the ID of its event.
         Harm ofOtherIds = writesOnce ? Harm.OTHER_IDS : Harm.OTHER_KEY;
         return List.of(
                 new EditRule(Harm.OTHER_VERSIONS, () -> keepsTargets && !writesOnce && !later.writesOnce, VERSION_FROM),

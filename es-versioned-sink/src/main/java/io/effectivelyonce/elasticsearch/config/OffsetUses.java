@@ -5,7 +5,7 @@ import io.effectivelyonce.sink.collision.OffsetScope;
 import io.effectivelyonce.sink.collision.OffsetUse;
 import java.util.List;
 
-/** Lists the options by which the sink uses offsets as ids or as versions of documents. */
+/** Lists the options by which the sink uses offsets as IDs or as versions of documents. */
 final class OffsetUses {
     private static final String INSTEAD = ", and specify the index in " + DocumentOptions.INDEX;
 
@@ -16,7 +16,7 @@ final class OffsetUses {
         List<String> id =
                 ignoresKey ? List.of("topic", "partition", "offset") : values.getList(DocumentOptions.ID_FROM);
         OffsetScope scope = id.contains("topic") ? OffsetScope.sameName() : indices(values);
-        // If the id has the offset, each record has its own document, and no versions are compared.
+        // If the ID has the offset, each record has its own document, and no versions are compared.
         if (id.contains("offset")) {
             String option = ignoresKey ? DocumentOptions.KEY_IGNORE : DocumentOptions.ID_FROM;
             return OffsetUse.asIds(option, id, scope, INSTEAD).stream().toList();
@@ -30,7 +30,7 @@ final class OffsetUses {
     }
 
     /**
-     * Validation refuses only listed topics whose equal keys would be one document. A pattern may match a single topic,
+     * Validation rejects only listed topics whose equal keys would be one document. A pattern may match a single topic,
      * and another ID or a routing value may keep the topics apart.
      */
     private static OffsetUse.Validation validation(OptionValues values, List<String> id) {

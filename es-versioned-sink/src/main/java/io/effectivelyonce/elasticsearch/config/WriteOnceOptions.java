@@ -98,7 +98,7 @@ final class WriteOnceOptions {
             dataStream.ifPresent(name ->
                     rules.reportRisk(TYPE, Risk.ROLLOVER_DUPLICATES, "'" + name + "' " + IndexOptions.ROLLS_OVER));
         } else if (dataStream.isPresent()) {
-            rules.report(TYPE, "a data stream accepts no writes with versions" + IndexOptions.WRITE_ONCE_REMEDY);
+            rules.report(TYPE, "a data stream accepts no writes with versions" + IndexOptions.WRITE_ONCE_FIX);
         }
         if (dataStream.isPresent()) {
             rules.parse(TYPE, type -> IndexNameFormat.parse(dataStream.get()));

@@ -19,7 +19,7 @@ import org.apache.kafka.connect.data.Struct;
  * its version is high enough.
  */
 public final class BulkOperation {
-    /** Replacing this text in the action line can't hit an id or a routing value, whose quotation marks are escaped. */
+    /** Replacing this text in the action line can't hit an ID or a routing value, whose quotation marks are escaped. */
     private static final String EXTERNAL = ",\"version_type\":\"external\"";
 
     private static final String EXTERNAL_GTE = ",\"version_type\":\"external_gte\"";

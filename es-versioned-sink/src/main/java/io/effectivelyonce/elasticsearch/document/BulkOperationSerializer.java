@@ -45,7 +45,7 @@ final class BulkOperationSerializer {
         this.softDeleted = softDeleteField.map(this::softDeletedDocument);
     }
 
-    /** The beginning of an action line, up to the id. It is encoded again only when the index changes. */
+    /** The beginning of an action line, up to the ID. It is encoded again only when the index changes. */
     private static final class ActionPrefix {
         private final String action;
         private String index = "";

@@ -29,14 +29,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a record to an operation with an index, id and version, which writes or deletes a document. Rejects a record
+ * Converts a record to an operation with an index, ID and version, which writes or deletes a document. Rejects a record
  * that would make the server refuse the whole bulk request.
  */
 public final class DocumentConverter implements RecordConverter<BulkOperation> {
     /** The memory of an operation without its document, including its key and its entries in the queue. */
     private static final int OVERHEAD = 400;
 
-    /** With the version that the server gives a created document, each later record for its id is a duplicate. */
+    /** With the version that the server gives a created document, each later record for its ID is a duplicate. */
     private static final long VERSION_OF_CREATED = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(DocumentConverter.class);

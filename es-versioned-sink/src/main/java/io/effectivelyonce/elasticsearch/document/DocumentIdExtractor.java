@@ -22,14 +22,14 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Extracts the document id of a record from one selector, or from several whose values together are the id. Checks that
+ * Extracts the document ID of a record from one selector, or from several whose values together are the ID. Checks that
  * all supported server versions accept it.
  */
 final class DocumentIdExtractor {
     private static final int MAX_BYTES = 512;
     private static final int MAX_BYTES_OF_A_CHAR = 3;
 
-    private static final String REMEDY =
+    private static final String FIX =
             "if a transform renames several topics to one name, remove it and set the index in " + DocumentOptions.INDEX
                     + "; otherwise set " + DocumentOptions.ID_FROM + " to a field of the key or the value"
                     + TopicCollisions.IF_WRITTEN;
@@ -46,15 +46,15 @@ final class DocumentIdExtractor {
     }
 
     static DocumentIdExtractor from(List<Selector> selectors) {
-        return new DocumentIdExtractor(selectors, false, CoordinateIdValidator.of(selectors, REMEDY));
+        return new DocumentIdExtractor(selectors, false, CoordinateIdValidator.of(selectors, FIX));
     }
 
-    /** Uses the record's position in Kafka as the id, in Confluent's format: topic+partition+offset. */
+    /** Uses the record's position in Kafka as the ID, in Confluent's format: topic+partition+offset. */
     static DocumentIdExtractor ofPosition() {
-        return new DocumentIdExtractor(List.of(), true, Optional.of(CoordinateIdValidator.ofAll(REMEDY)));
+        return new DocumentIdExtractor(List.of(), true, Optional.of(CoordinateIdValidator.ofAll(FIX)));
     }
 
-    /** Whether a record without a key has no id. */
+    /** Whether a record without a key has no ID. */
     boolean needsKey() {
         return from.stream().anyMatch(selector -> selector.root() == SelectorRoot.KEY);
     }
@@ -87,7 +87,7 @@ final class DocumentIdExtractor {
 
     /**
      * Sorted by name, because the fields of a key without a schema have no fixed order, and the same key must always
-     * give the same id.
+     * give the same ID.
      */
     private static SortedMap<String, SelectedValue> fields(SelectedValue key) {
         SortedMap<String, SelectedValue> fields = new TreeMap<>();

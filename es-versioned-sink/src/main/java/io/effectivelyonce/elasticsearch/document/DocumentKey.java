@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Identifies a document. The server compares the versions of operations with the same key.
  *
- * @param routing the value that selects the shard; empty if the id does. The same id with a different routing value may
+ * @param routing the value that selects the shard; empty if the ID does. The same ID with a different routing value may
  *     be in a different shard, where it is a different document
  */
 public record DocumentKey(String index, String id, Optional<String> routing) {

@@ -16,7 +16,7 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 
 /**
- * Encodes values of logical types for existing index fields whose mapping refuses the normal encoding. Such fields were
+ * Encodes values of logical types for existing index fields whose mapping rejects the normal encoding. Such fields were
  * created by the first release or by other sinks, which write the types of Debezium as the raw numbers, strings, bytes
  * and structs that they consist of. A flag gets the form of its field too, and a decimal loses excessive zeros.
  */
@@ -59,7 +59,7 @@ final class LegacyFieldEncodings {
         };
     }
 
-    /** Whether the schema is that of a date, time or duration, and the field refuses it as text. */
+    /** Whether the schema is that of a date, time or duration, and the field rejects it as text. */
     static boolean takesTimeAsNumber(Schema schema, MappedField field) {
 
         boolean time = (schema.type() == Schema.Type.INT32 || schema.type() == Schema.Type.INT64)

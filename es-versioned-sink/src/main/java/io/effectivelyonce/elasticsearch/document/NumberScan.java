@@ -33,7 +33,7 @@ public final class NumberScan {
                     .build())
             .build();
 
-    /** A whole number with more digits is taken for an id or a time, whose field has to be exact. */
+    /** A whole number with more digits is taken for an ID or a time, whose field has to be exact. */
     private static final int DIGITS_OF_AMOUNTS = 12;
 
     /** A {@code double} holds every whole number with this many digits. */
@@ -45,7 +45,7 @@ public final class NumberScan {
     /** Elasticsearch maps a list of this many fractions as a vector, so its field is left to the server. */
     private static final int VECTOR_LENGTH = 128;
 
-    /** Deeper fields are left to the server, which by default refuses them. */
+    /** Deeper fields are left to the server, which by default rejects them. */
     private static final int MAX_DEPTH = 20;
 
     private static final String LEFT_TO_SERVER = "";
@@ -233,7 +233,7 @@ public final class NumberScan {
             BigDecimal number = new BigDecimal(text);
             return number.scale() > 0 && Decimals.withoutTrailingZeros(number).scale() > 0;
         } catch (NumberFormatException e) {
-            return false; // The exponent exceeds 32 bits, which the server refuses.
+            return false; // The exponent exceeds 32 bits, which the server rejects.
         }
     }
 

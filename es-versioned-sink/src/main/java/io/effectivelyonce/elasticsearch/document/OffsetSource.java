@@ -17,7 +17,7 @@ final class OffsetSource {
     /** This many documents take about two megabytes. */
     private static final int REMEMBERED_DOCUMENTS = 10_000;
 
-    private static final String REMEDY = "Use a separate index for each topic in " + DocumentOptions.INDEX
+    private static final String FIX = "Use a separate index for each topic in " + DocumentOptions.INDEX
             + ", add topic to " + DocumentOptions.ID_FROM + ", or set " + DocumentOptions.VERSION_FROM
             + " to a version in the records";
 
@@ -33,7 +33,7 @@ final class OffsetSource {
                     "document '" + document.id() + "' of index '" + document.index() + "' comes from topics '" + other
                             + "' and '" + topic
                             + "', whose offsets can't be compared as versions: a newer state would be discarded as stale. "
-                            + REMEDY);
+                            + FIX);
         }
         if (topicOfDocument.size() > REMEMBERED_DOCUMENTS) {
             topicOfDocument.remove(topicOfDocument.keySet().iterator().next());

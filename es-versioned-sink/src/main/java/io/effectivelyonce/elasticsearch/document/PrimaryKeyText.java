@@ -14,7 +14,7 @@ import org.apache.kafka.connect.data.Struct;
  */
 final class PrimaryKeyText {
 
-    /** No id has more digits. A decimal such as 1E+999999999 would need a gigabyte. */
+    /** No ID has more digits. A decimal such as 1E+999999999 would need a gigabyte. */
     private static final int MAX_DIGITS = 512;
 
     private PrimaryKeyText() {}

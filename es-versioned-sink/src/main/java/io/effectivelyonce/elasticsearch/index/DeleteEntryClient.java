@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class DeleteEntryClient {
     static final List<String> PRIVILEGES = List.of("read", "write", "create_index");
 
-    static final String REMEDY = "The sink stores the versions of its deletes in the hidden index "
+    static final String FIX = "The sink stores the versions of its deletes in the hidden index "
             + DeleteEntries.INDEX + ", so that an older event can't restore a document. Grant "
             + String.join(", ", PRIVILEGES) + " on that index, and on OpenSearch also the cluster permissions"
             + " indices:data/read/mget and indices:data/write/bulk; or set " + IndexOptions.DELETE_MODE
@@ -43,7 +43,7 @@ public final class DeleteEntryClient {
     /**
      * The entry of one document, with the version of an operation on that document.
      *
-     * @param ids the id in the index's own life, followed by those in inherited lives, which are only read
+     * @param ids the ID in the index's own life, followed by those in inherited lives, which are only read
      */
     public record Entry(String life, List<String> ids, long version) {}
 
@@ -76,7 +76,7 @@ public final class DeleteEntryClient {
     }
 
     /**
-     * Returns the versions of those entries that exist, by id. A missing index is created and then read, because a
+     * Returns the versions of those entries that exist, by ID. A missing index is created and then read, because a
      * server that has just started reports every index as missing.
      */
     public Map<String, Long> read(List<String> ids) throws UnavailableException, InterruptedException {
@@ -165,10 +165,10 @@ public final class DeleteEntryClient {
         if (response.isOutage()) {
             throw new UnavailableException(response, NotReady.outage(reason));
         }
-        String remedy = response.status() == 401
+        String fix = response.status() == 401
                 ? ": the credentials are rejected; check " + credentialsKey
-                : ". " + response.whyGatewayDenies().orElse(REMEDY);
-        throw new UnavailableException(response, NotReady.forbidden(response.status(), reason + remedy));
+                : ". " + response.whyGatewayDenies().orElse(FIX);
+        throw new UnavailableException(response, NotReady.forbidden(response.status(), reason + fix));
     }
 
     /** Judges the error of a single entry in a response with status 200. */
@@ -176,7 +176,7 @@ public final class DeleteEntryClient {
         return new UnavailableException(
                 response,
                 error.equals("security_exception")
-                        ? NotReady.misconfigured(cannotBeUsed(error) + ". " + REMEDY)
+                        ? NotReady.misconfigured(cannotBeUsed(error) + ". " + FIX)
                         : NotReady.outage(cannotBeUsed(error)));
     }
 

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Keeps an {@link OffsetCheckpoint} of how far each partition was read in the {@code _meta} of the indices whose ids or
+ * Keeps an {@link OffsetCheckpoint} of how far each partition was read in the {@code _meta} of the indices whose IDs or
  * versions are offsets. Each change of a mapping is a new cluster state, so a thread stores the checkpoints only about
  * every 15 minutes, and when the task stops. A checkpoint that is late or overwritten is still true, and only covers
  * fewer offsets. This class is thread-safe.
  *
- * <p>An {@link OffsetCheckpoint} reveals another topic of the same name, whose offsets would be mistaken for old ids or
+ * <p>An {@link OffsetCheckpoint} reveals another topic of the same name, whose offsets would be mistaken for old IDs or
  * versions. An assignment's completed offset is the one up to which all records have their outcome.
  *
  * <p>This class sends no request. To store, {@link IndexRegistry} reads the {@code _meta}, calls {@link #addTo}, and

@@ -207,7 +207,7 @@ final class IndexInitializer {
                         .isPresent();
     }
 
-    /** Refuses the index. Only this task knows the earlier one, so a mark in the present one tells the later tasks. */
+    /** Rejects the index. Only this task knows the earlier one, so a mark in the present one tells the later tasks. */
     private NotReady markAsIncomplete(IndexState.Concrete index) throws InterruptedException {
         NodeResponse reply = writeMeta(index, IndexMeta.asIncomplete(index.meta()));
         if (reply instanceof Response response && !response.isOutage()) {

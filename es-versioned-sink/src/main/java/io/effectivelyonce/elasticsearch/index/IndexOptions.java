@@ -23,11 +23,11 @@ public final class IndexOptions {
     /** Defined in {@code DocumentOptions}. */
     public static final String DELETE_MODE = "delete.mode";
 
-    /** The end of a message that refuses a data stream or an alias that rolls over. */
-    public static final String WRITE_ONCE_REMEDY = ". For events that never change set write.method=create; a record"
+    /** The end of a message that rejects a data stream or an alias that rolls over. */
+    public static final String WRITE_ONCE_FIX = ". For events that never change set write.method=create; a record"
             + " that is redelivered after a rollover is then written twice";
 
-    /** The end of a message that refuses a name that rolls over, for documents that are written once. */
+    /** The end of a message that rejects a name that rolls over, for documents that are written once. */
     public static final String ROLLS_OVER =
             "is a data stream or an alias, which can roll over. The server looks for an ID only in"
                     + " its newest index, so an event that is repeated after a rollover gets a second"

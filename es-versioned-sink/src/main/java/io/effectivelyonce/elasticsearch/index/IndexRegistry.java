@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>has {@link IndexInitializer} create a missing index, refuse one where a version would not protect documents,
  *       and record the version source in its mapping. It repeats that from time to time, because an index may be
- *       deleted, rolled over or changed while the task runs, and stops the task if an index was deleted;
+ *       deleted, rolled over or changed while the task runs, and fails the task if an index was deleted;
  *   <li>adds the fields of the records' schemas, and fields for their numbers, to the mapping;
  *   <li>stores two things in {@code _meta} by which a recreated topic is noticed: the first range of offsets of each
  *       partition before its first write ({@link FirstRanges}), and later a checkpoint of how far it was read
@@ -345,7 +345,7 @@ public final class IndexRegistry {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        // A sink that writes with versions refuses a rollover, so only one that writes once needs this warning.
+        // A sink that writes with versions rejects a rollover, so only one that writes once needs this warning.
         if (writesOnce() && checked.get(index).state().isAliasOrDataStream() && lackingTemplate.add(index)) {
             LOG.warn(
                     "The index behind {} lacks fields of the records' schema. The sink adds them, but after a rollover"

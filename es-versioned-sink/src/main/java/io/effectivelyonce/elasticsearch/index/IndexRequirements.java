@@ -89,7 +89,7 @@ public record IndexRequirements(
     /** Says why a name that would become a data stream is refused. */
     static String whyDataStreamIsRefused(String name) {
         return "'" + name + "' matches a template that creates data streams only, which accept no writes with versions;"
-                + " change " + IndexOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY;
+                + " change " + IndexOptions.INDEX + IndexOptions.WRITE_ONCE_FIX;
     }
 
     /** Says why a name that rolls over is refused. */

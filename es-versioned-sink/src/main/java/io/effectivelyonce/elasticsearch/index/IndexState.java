@@ -26,7 +26,7 @@ record IndexState(String name, List<Concrete> indices) {
      * @param rank outside a data stream, the highest is that of the index that takes the writes: the write index of an
      *     alias, or else the newest
      * @param ofDataStream whether it belongs to a data stream
-     * @param ofTimeSeries whether it generates the ids of its documents itself
+     * @param ofTimeSeries whether it generates the IDs of its documents itself
      * @param rollsOver whether a lifecycle policy rolls the alias over to new indices
      * @param spreadsRouting whether documents with the same routing value may be in several shards
      * @param syncsTranslogLater whether it acknowledges writes before its translog is on disk
@@ -153,9 +153,7 @@ record IndexState(String name, List<Concrete> indices) {
             return Optional.of("'" + name
                     + "' is an index in time_series mode, which accepts no document IDs; specify another index");
         }
-        return target.writesOnce()
-                ? Optional.empty()
-                : whyVersionsFail().map(why -> why + IndexOptions.WRITE_ONCE_REMEDY);
+        return target.writesOnce() ? Optional.empty() : whyVersionsFail().map(why -> why + IndexOptions.WRITE_ONCE_FIX);
     }
 
     private Optional<String> whyVersionsFail() {

@@ -59,7 +59,7 @@ public final class IndexValidator {
             return Optional.empty();
         }
         String lacks = "the role of " + credentialsKey + " lacks privileges: " + String.join(", ", missing);
-        return Optional.of((lacks.contains(DeleteEntries.INDEX) ? lacks + ". " + DeleteEntryClient.REMEDY : lacks)
+        return Optional.of((lacks.contains(DeleteEntries.INDEX) ? lacks + ". " + DeleteEntryClient.FIX : lacks)
                 + ". The role needs these entries:\n" + JsonObjects.text(Map.of("indices", grants)));
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record NotReady(String reason, Optional<Duration> failsAfter, boolean rejectsRecords)
         implements IndexInitializer.Result {
-    /** A cluster that has just started refuses all credentials until it has loaded its users. */
+    /** A cluster that has just started rejects all credentials until it has loaded its users. */
     public static final Duration UNTIL_USERS_ARE_KNOWN = Duration.ofMinutes(2);
 
     /** The reason goes into logs and a task's failure, and can contain names that a record has chosen. */

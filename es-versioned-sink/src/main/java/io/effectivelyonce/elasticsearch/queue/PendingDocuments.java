@@ -216,7 +216,7 @@ final class PendingDocuments {
         }
     }
 
-    /** Whether the partition of an operation was revoked, or the task stops at an earlier record of it. */
+    /** Whether the partition of an operation was revoked, or the task fails at an earlier record of it. */
     private boolean isObsolete(QueuedOperation operation) {
         Long stop = stops.get(operation.record().assignment());
         return !operation.isActive() || (stop != null && operation.record().offset() > stop);

@@ -48,7 +48,7 @@ public final class CredentialsValidator {
     }
 
     /**
-     * Refuses an empty line for the webhook secrets in the credentials file. A running task waits for the secret
+     * Rejects an empty line for the webhook secrets in the credentials file. A running task waits for the secret
      * instead, because an unsigned request would be the worse mistake.
      */
     public static void checkWebhookLine(OptionValues values, OptionRules rules) {

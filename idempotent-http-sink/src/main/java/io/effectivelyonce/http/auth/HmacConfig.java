@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /**
- * How the body is signed for receivers that expect its HMAC in a header.
+ * How the body is signed for endpoints that expect its HMAC in a header.
  *
  * @param algorithm its name in Java
  * @param prefix the text before the signature

@@ -9,7 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** The options for TLS and a proxy, which apply to the receiver and the token server. */
+/** The options for TLS and a proxy, which apply to the endpoint and the token server. */
 final class ClientOptions {
     private static final Map<HttpSetting, String> NAMES = new EnumMap<>(TlsOptions.names("https."));
 

@@ -8,7 +8,7 @@ import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 
-/** Refuses a configuration whose DELETE requests wouldn't identify what to delete. */
+/** Rejects a configuration whose DELETE requests wouldn't identify what to delete. */
 final class DeleteRequestValidator {
     private static final String EXAMPLE = ", as in https://api.example.com/products/${key}";
 

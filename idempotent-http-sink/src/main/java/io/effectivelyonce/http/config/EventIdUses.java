@@ -6,11 +6,11 @@ import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Finds the parts of a request into which the configuration puts the event id. */
+/** Finds the parts of a request into which the configuration puts the event ID. */
 public final class EventIdUses {
     private EventIdUses() {}
 
-    /** Returns the names of the idempotency key's header, and of the headers whose templates name the event id. */
+    /** Returns the names of the idempotency key's header, and of the headers whose templates name the event ID. */
     public static Set<String> inHeaders(HttpSinkConfig config) {
         Set<String> names = new HashSet<>();
         names.add(config.idempotency().header());

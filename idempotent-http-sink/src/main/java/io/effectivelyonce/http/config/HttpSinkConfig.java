@@ -72,12 +72,12 @@ public final class HttpSinkConfig extends DeliveryConfig {
 
     /** How long establishing a connection may take. */
     public Duration connectTimeout() {
-        return values.getDuration(ReceiverOptions.CONNECT_TIMEOUT);
+        return values.getDuration(EndpointOptions.CONNECT_TIMEOUT);
     }
 
     @Override
     public Duration requestTimeout() {
-        return values.getDuration(ReceiverOptions.REQUEST_TIMEOUT);
+        return values.getDuration(EndpointOptions.REQUEST_TIMEOUT);
     }
 
     /**
@@ -118,7 +118,7 @@ public final class HttpSinkConfig extends DeliveryConfig {
                 values.getDuration(DeliveryOptions.KEY_WINDOW));
     }
 
-    /** Whether the receiver recognises a repeated request. */
+    /** Whether the endpoint recognises a repeated request. */
     @Override
     protected SinkOptions options() {
         return HttpSinkOptions.INSTANCE;
@@ -192,13 +192,13 @@ public final class HttpSinkConfig extends DeliveryConfig {
                 : Optional.empty();
     }
 
-    /** The credentials for the receiver. */
+    /** The credentials for the endpoint. */
     public CredentialsConfig credentials() {
         return CredentialsConfig.of(values);
     }
 
     /**
-     * TLS and proxy, for the receiver and the token server. Reads the files that the options name.
+     * TLS and proxy, for the endpoint and the token server. Reads the files that the options name.
      *
      * @throws ConfigException naming the option that can't be used
      */

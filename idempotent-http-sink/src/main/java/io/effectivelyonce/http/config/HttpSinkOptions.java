@@ -36,7 +36,7 @@ public final class HttpSinkOptions extends SinkOptions {
         RetryOptions.define(new OptionGroup(options, "Responses and retries"));
         CredentialOptions.define(options);
         ClientOptions.define(options);
-        ReceiverOptions.define(new OptionGroup(options, "Connection"));
+        EndpointOptions.define(new OptionGroup(options, "Connection"));
         StoredOptions.define(
                 new OptionGroup(options, "Accepting a change"),
                 EventIdOptions.FROM,
@@ -78,7 +78,7 @@ public final class HttpSinkOptions extends SinkOptions {
         ConfigValidator.check(values, rules);
     }
 
-    /** Without keys, signatures and a delivery table, nothing compares the ids of events. */
+    /** Without keys, signatures and a delivery table, nothing compares the IDs of events. */
     @Override
     protected List<OffsetUse> offsetUses(OptionValues values) {
         try {
@@ -86,7 +86,7 @@ public final class HttpSinkOptions extends SinkOptions {
                     ? OffsetUse.asEventIds(values, "").stream().toList()
                     : List.of();
         } catch (ConfigException e) {
-            // Validation refuses a credentials file that can't be read.
+            // Validation rejects a credentials file that can't be read.
             return List.of();
         }
     }

@@ -31,7 +31,7 @@ final class HttpTraits extends DeliveryTraits {
         return option.equals(HEADER) ? text(option).toLowerCase(Locale.ROOT) : super.meaning(option);
     }
 
-    /** The id of a signed webhook serves as an idempotency key. */
+    /** The ID of a signed webhook serves as an idempotency key. */
     @Override
     public boolean sendsKeys() {
         return namesKey() || signs();
@@ -45,7 +45,7 @@ final class HttpTraits extends DeliveryTraits {
         return !options.isEmpty() && !reliesOnKeys() && ((HttpTraits) edited).reliesOnKeys() ? options : List.of();
     }
 
-    /** Receivers of webhooks are only advised to recognise a repeated id, so the user's choice comes first. */
+    /** Endpoints of webhooks are only advised to recognise a repeated ID, so the user's choice comes first. */
     boolean reliesOnKeys() {
         return namesKey() || (!values.isSet(DeliveryOptions.ON_UNKNOWN) && signsWithinWindow());
     }
@@ -54,7 +54,7 @@ final class HttpTraits extends DeliveryTraits {
         return values.isSet(HEADER) || values.isSet(BODY_FIELD);
     }
 
-    /** Whether the user has said for how long the receiver remembers the id of a signed webhook. */
+    /** Whether the user has said for how long the endpoint remembers the ID of a signed webhook. */
     boolean signsWithinWindow() {
         return values.isSet(DeliveryOptions.KEY_WINDOW) && signs();
     }
@@ -100,7 +100,7 @@ final class HttpTraits extends DeliveryTraits {
         rules.add(new EditRule(harm, this::sendsKeys, PREFIX));
         rules.add(new EditRule(harm, () -> values.isSet(HEADER), HEADER, FORMAT));
         rules.add(new EditRule(harm, () -> values.isSet(BODY_FIELD), BODY_FIELD));
-        // A new secret is harmless, but without any the requests lose the id that comes with their signature.
+        // A new secret is harmless, but without any the requests lose the ID that comes with their signature.
         rules.add(new EditRule(harm, () -> !later.signs() && signs(), WEBHOOK_SECRETS, CredentialOptions.FILE));
         rules.add(new EditRule(harm, this::signs, WEBHOOK_PREFIX));
         return rules;

@@ -8,7 +8,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
-/** Options for event ids and idempotency keys. */
+/** Options for event IDs and idempotency keys. */
 public final class IdempotencyOptions {
     public static final String HEADER = "idempotency.key.header";
     public static final String BODY_FIELD = "idempotency.key.body.field";

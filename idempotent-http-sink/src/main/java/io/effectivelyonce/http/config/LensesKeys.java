@@ -33,7 +33,7 @@ final class LensesKeys {
             Map.entry("authentication.oauth2.client.headers", OAuthOptions.TOKEN_HEADERS),
             Map.entry(
                     "connection.timeout.ms",
-                    ReceiverOptions.CONNECT_TIMEOUT + " and " + ReceiverOptions.REQUEST_TIMEOUT),
+                    EndpointOptions.CONNECT_TIMEOUT + " and " + EndpointOptions.REQUEST_TIMEOUT),
             Map.entry("retries.max.timeout.ms", RetryConfig.TIMEOUT),
             Map.entry("retries.on.status.codes", RetryOptions.RETRY),
             Map.entry("retry.fixed.interval.ms", RetryConfig.BACKOFF),

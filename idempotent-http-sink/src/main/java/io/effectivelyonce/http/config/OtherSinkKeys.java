@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 
 /**
  * Options of Confluent's and Aiven's HTTP sinks that this connector doesn't have. A value is accepted if it doesn't
- * affect requests, or if this connector always works that way. Any other value is refused with a remedy, because
- * Connect would silently ignore it.
+ * affect requests, or if this connector always works that way. Any other value is refused with a fix, because Connect
+ * would silently ignore it.
  */
 final class OtherSinkKeys {
     private static final String AUTHORIZATION_TYPE = "http.authorization.type";
@@ -35,12 +35,12 @@ final class OtherSinkKeys {
     private static final String OTHER_GRANT =
             "specify the grant in " + OAuthOptions.FIELDS + ", as in grant_type=refresh_token&refresh_token=TOKEN";
     private static final String STANDARD_FIELDS = "the fields have their standard names";
-    private static final String ONE_RECEIVER = "use a separate connector for each endpoint, with ";
+    private static final String ONE_ENDPOINT = "use a separate connector for each endpoint, with ";
 
     /**
      * An {@code alias} gives another name for one of this sink's options. {@code ignored} takes the reason and then the
-     * keys. {@code refused} takes the key, the remedy, and then the values that are accepted all the same.
-     * {@code checked} takes a function that returns the problem, if there is one.
+     * keys. {@code refused} takes the key, the fix, and then the values that are accepted all the same. {@code checked}
+     * takes a function that returns the problem, if there is one.
      */
     static final ForeignOptions TABLE = new ForeignOptions(HttpSinkOptions.INSTANCE.keys())
             .alias("http.url", RequestOptions.URL)
@@ -107,13 +107,13 @@ final class OtherSinkKeys {
             .refused("https.ssl.truststorefile", STORES)
             .refused("http.ssl.trust.all.certs", "set https.ssl.truststore.location", "false")
             .refused("csfle.enabled", "let the converter decrypt fields", "false")
-            .refused("http.api.base.url", ONE_RECEIVER + RequestOptions.URL)
-            .refused("apis.num", ONE_RECEIVER + RequestOptions.URL)
+            .refused("http.api.base.url", ONE_ENDPOINT + RequestOptions.URL)
+            .refused("apis.num", ONE_ENDPOINT + RequestOptions.URL)
             .checked("http.timeout", OtherSinkKeys::seconds)
             .checked(LensesKeys.PREFIX + "*", LensesKeys::problem);
 
     /**
-     * The second version of Confluent's sink supports several receivers in one connector: {@code api1.http.api.path}.
+     * The second version of Confluent's sink supports several endpoints in one connector: {@code api1.http.api.path}.
      */
     private static final Pattern NUMBERED = Pattern.compile("api\\d+\\.(.+)");
 
@@ -141,7 +141,7 @@ final class OtherSinkKeys {
             Matcher numbered = NUMBERED.matcher(key);
             if (numbered.matches()) {
                 String instead = INSTEAD_OF_NUMBERED.getOrDefault(numbered.group(1), "the option without the number");
-                ForeignOptions.whyUnsupported(value, ONE_RECEIVER + instead).ifPresent(why -> rules.report(key, why));
+                ForeignOptions.whyUnsupported(value, ONE_ENDPOINT + instead).ifPresent(why -> rules.report(key, why));
             }
         });
         if (values.is(AUTHORIZATION_TYPE, "static") && !values.isConfigured(HeaderTemplates.AUTHORIZATION)) {
@@ -157,7 +157,7 @@ final class OtherSinkKeys {
 
     private static Optional<String> seconds(String key, Map<String, String> props) {
         String seconds = props.get(key).trim();
-        return Optional.of("is in seconds; use " + ReceiverOptions.REQUEST_TIMEOUT + ", which is in milliseconds"
+        return Optional.of("is in seconds; use " + EndpointOptions.REQUEST_TIMEOUT + ", which is in milliseconds"
                 + (seconds.matches("\\d{1,6}") ? ": " + seconds + "000" : ""));
     }
 }

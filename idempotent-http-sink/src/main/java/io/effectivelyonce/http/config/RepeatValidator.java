@@ -11,7 +11,7 @@ import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 
-/** Refuses a configuration that could give a request a second effect, unless the user has chosen that. */
+/** Rejects a configuration that could give a request a duplicate side effect, unless the user has chosen that. */
 final class RepeatValidator {
     private RepeatValidator() {}
 
@@ -38,7 +38,7 @@ final class RepeatValidator {
                             + TableOptions.RECONCILE_URL + ", or fail to fail the task until you decide. For example:\n"
                             + ON_UNKNOWN + "=fail");
         }
-        // A connection without its table is refused already, and the remedy for that is to name the table.
+        // A connection without its table is refused already, and the fix for that is to name the table.
         if (!hasTable && !values.isSet(DeliveryOptions.URL)) {
             checkWithoutTable(values, traits, rules);
         }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param prefix text before the body
  * @param suffix text after the body
  * @param values how values are written in JSON and text
- * @param reconciliation how to ask the receiver for the outcome of a request
+ * @param reconciliation how to ask the endpoint for the outcome of a request
  */
 public record RequestConfig(
         UrlTemplate url,

@@ -34,7 +34,11 @@ public final class RequestOptions {
                         "The request URL, such as"
                                 + " https://api.example.com/orders/${key}/mails?locale=${value.locale}. The path and query"
                                 + " may contain selectors, whose values are percent-encoded.")
-                .choice(METHOD, List.of("POST", "PUT", "PATCH", "DELETE"), Importance.HIGH, "The HTTP method of the requests.")
+                .choice(
+                        METHOD,
+                        List.of("POST", "PUT", "PATCH", "DELETE"),
+                        Importance.HIGH,
+                        "The HTTP method of the requests.")
                 .password(
                         HEADERS,
                         Importance.MEDIUM,

@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** Options for Mustache templates, whose results are placed in the body. */
 final class TemplateOptions {
-    /** A tag, which a mail address in angle brackets is not, or a field for HTML with text before a placeholder. */
+    /** A tag, which an email address in angle brackets is not, or a field for HTML with text before a placeholder. */
     private static final Pattern MARKUP =
             Pattern.compile("(?i)</?[a-z][a-z0-9]*(\\s[^<>]*)?/?>|html\\w*(\"\\s*:\\s*\"|=)[^\"&]+\\$\\{");
 

@@ -63,7 +63,7 @@ public final class ConfiguredCredentials {
      * Fetches the token for the next attempts if they need one and there is no valid one.
      *
      * @param thread runs a task on the thread that uses these credentials
-     * @param then gets the reason if there are none for now, because the token server can't be reached or refuses;
+     * @param then gets the reason if there are none for now, because the token server can't be reached or rejects;
      *     called at once if nothing has to be fetched, and otherwise on that thread
      */
     public void prepare(Executor thread, Consumer<Optional<NoCredentialsException>> then) {
@@ -125,7 +125,7 @@ public final class ConfiguredCredentials {
         return secret;
     }
 
-    /** Refuses other characters here, because the HTTP client's exception would contain the secret. */
+    /** Rejects other characters here, because the HTTP client's exception would contain the secret. */
     private String sendable(String option) throws NoCredentialsException {
         String secret = secret(option);
         if (!SENDABLE.matcher(secret).matches()) {
@@ -198,7 +198,7 @@ public final class ConfiguredCredentials {
         return true;
     }
 
-    /** Many receivers of webhooks answer a wrong signature with 400. */
+    /** Many endpoints of webhooks answer a wrong signature with 400. */
     private boolean mayRefuseSecret(int status) {
         boolean signs = config.webhookPrefix().isPresent() || config.hmac().isPresent();
         return status == UNAUTHORIZED || status == FORBIDDEN || (signs && status == BAD_REQUEST);

@@ -25,9 +25,9 @@ final class Hmac {
     }
 
     /**
-     * The signatures of Standard Webhooks 1.0, version {@code v1}: HMAC-SHA256 over id, time and body.
+     * The signatures of Standard Webhooks 1.0, version {@code v1}: HMAC-SHA256 over ID, time and body.
      *
-     * @param secrets separated by commas; there is a signature for each, so a receiver needs only one of them
+     * @param secrets separated by commas; there is a signature for each, so an endpoint needs only one of them
      * @throws IllegalArgumentException if one isn't base64; the message doesn't repeat it
      */
     static String ofWebhook(String secrets, String id, long seconds, byte[] body) {

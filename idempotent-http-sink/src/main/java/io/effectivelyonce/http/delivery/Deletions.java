@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 
 /**
  * Decides whether a DELETE that has found nothing is done. A wrong address, or a gateway whose server is down, responds
- * in the same way. So the response counts only when it is repeated after the receiver has shown that it is there.
+ * in the same way. So the response counts only when it is repeated after the endpoint has shown that it is there.
  */
 final class Deletions {
-    private final ReceiverClient client;
+    private final EndpointClient client;
     private final Scheduler clock;
 
     /** When the latest request was sent whose response showed that, on the clock of {@link System#nanoTime()}. */
@@ -27,7 +27,7 @@ final class Deletions {
     /** When each deletion first found nothing. An entry goes with its record, whatever the record's outcome is. */
     private final Map<Delivery<DeliveryRequest>, Long> goneSince = new WeakHashMap<>();
 
-    Deletions(ReceiverClient client, Scheduler clock) {
+    Deletions(EndpointClient client, Scheduler clock) {
         this.clock = clock;
         this.provedAt = clock.nanoTime();
         this.client = client;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Recognises a response with a status of success whose body is an HTML page, which a gateway may have sent in place of
- * the receiver. The content type doesn't count, because frameworks also send a plain {@code OK} as {@code text/html}.
+ * the endpoint. The content type doesn't count, because frameworks also send a plain {@code OK} as {@code text/html}.
  */
 final class HtmlPages {
     /** Matches a tag with which pages begin, after any byte order mark, XML declaration and comments. */
@@ -28,7 +28,7 @@ final class HtmlPages {
      */
     @SuppressWarnings("JdkObsolete") // only hitEnd tells whether more input could match
     static boolean isUndecided(HttpResult.Response response) {
-        if (!isSuccess(response) || !ReceiverClient.hasBrokenOff(response)) {
+        if (!isSuccess(response) || !EndpointClient.hasBrokenOff(response)) {
             return false;
         }
         if (response.body().length == 0) {

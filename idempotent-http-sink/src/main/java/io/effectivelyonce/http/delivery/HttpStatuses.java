@@ -28,7 +28,7 @@ public final class HttpStatuses implements Statuses {
 
     @Override
     public String contentOption() {
-        // A server that expects TLS refuses every request of an http:// address with status 400.
+        // A server that expects TLS rejects every request of an http:// address with status 400.
         return RequestOptions.BODY + ", and whether " + RequestOptions.URL + " must begin with https://";
     }
 

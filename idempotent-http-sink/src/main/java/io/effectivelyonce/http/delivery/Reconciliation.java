@@ -19,10 +19,10 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Asks the receiver, at {@code reconcile.url}, whether it has processed a request whose result is unknown.
+ * Asks the endpoint, at {@code reconcile.url}, whether it has processed a request whose result is unknown.
  *
  * <p>A maintenance page is no answer. "Yes" counts at once. "No" counts only from a whole response, after the settling
- * time, within which the receiver may still process the request, and after a control query. The control query asks the
+ * time, within which the endpoint may still process the request, and after a control query. The control query asks the
  * same address about another request, which is known to be processed. It must say "yes", because a wrong address would
  * say "no" to everything.
  */
@@ -31,26 +31,27 @@ final class Reconciliation {
 
     private static final Pattern JSON_START = Pattern.compile("\\s*[{\\[]");
 
-    private final ReceiverClient client;
+    private final EndpointClient client;
 
     /**
-     * The response rules that have a text. Those with only a status describe the responses to requests, not to queries.
+     * The response rules that have a string. Those with only a status describe the responses to requests, not to
+     * queries.
      */
     private final ResponseRules textRules;
 
     private final Duration settlingTime;
     private final Scheduler clock;
 
-    /** The query for the request that the receiver has processed last. */
+    /** The query for the request that the endpoint has processed last. */
     private Optional<OutcomeQuery> latestDelivered = Optional.empty();
 
     /**
-     * Empty until this task knows of a processed request. It is replaced only when the receiver says "no" to it,
+     * Empty until this task knows of a processed request. It is replaced only when the endpoint says "no" to it,
      * because the latest request may not be visible yet.
      */
     private Optional<OutcomeQuery> controlQuery = Optional.empty();
 
-    Reconciliation(ReceiverClient client, ResponseRules rules, Duration settlingTime, Scheduler clock) {
+    Reconciliation(EndpointClient client, ResponseRules rules, Duration settlingTime, Scheduler clock) {
         this.clock = clock;
         this.client = client;
         this.textRules = rules.onlyWithText();
@@ -86,7 +87,7 @@ final class Reconciliation {
         });
     }
 
-    /** Makes the control query, after the receiver has said "no" to {@code query}. */
+    /** Makes the control query, after the endpoint has said "no" to {@code query}. */
     private void confirmNo(Delivery<DeliveryRequest> delivery, OutcomeQuery query, Consumer<AttemptResult> then) {
         Consumer<Boolean> onControl = found -> then.accept(found ? onConfirmedNo(delivery) : onUnconfirmedNo());
         Optional<OutcomeQuery> control = controlQuery.or(() -> controlQueryFromTable(delivery, query));
@@ -183,10 +184,10 @@ final class Reconciliation {
         if (!query.done().contains(status) || hasDeliveredText) {
             return false;
         }
-        // JSON is no HTML page, but it can quote one, as a provider's answer quotes the mail that it has sent.
+        // JSON is no HTML page, but it can quote one, as a provider's answer quotes the email that it has sent.
         ResponseRules rules = JSON_START.matcher(body).lookingAt() ? textRules.withoutMarkup() : textRules;
         // The missing part of the body may have had a rule's text.
-        if (ReceiverClient.hasBrokenOff(response) && rules.lacksTextOfFirstRule(status, body)) {
+        if (EndpointClient.hasBrokenOff(response) && rules.lacksTextOfFirstRule(status, body)) {
             return true;
         }
         return rules.meaning(status, body)
@@ -204,8 +205,8 @@ final class Reconciliation {
         int status = response.status();
         String body = response.isComplete()
                 ? ""
-                : " and a body that is truncated or has more than " + ReceiverClient.MAX_RESPONSE_BYTES + " bytes";
-        String remedy = mayBeMaintenancePage(response, query)
+                : " and a body that is truncated or has more than " + EndpointClient.MAX_RESPONSE_BYTES + " bytes";
+        String fix = mayBeMaintenancePage(response, query)
                 ? "it may be a maintenance page or another failure. If it is the endpoint's usual" + " response, begin "
                         + DeliveryOptions.RULES + " with success:" + status
                         + ":TEXT, with a string that only such responses contain, so that "
@@ -217,7 +218,7 @@ final class Reconciliation {
                         ResponseClassifier.whenRetried(status),
                         Integer.toString(status),
                         TableOptions.RECONCILE_URL + " responds with status " + status + body
-                                + ", which doesn't show whether the request was processed; " + remedy)
+                                + ", which doesn't show whether the request was processed; " + fix)
                 .waitingFor(cause == WaitCause.RECORD ? WaitCause.OTHER : cause)
                 .withPause(RequestedPause.in(response.headers()::firstValue, clock.instant()));
     }

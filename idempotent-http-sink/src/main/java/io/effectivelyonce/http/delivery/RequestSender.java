@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class RequestSender implements Sender<DeliveryRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestSender.class);
 
-    private final ReceiverClient client;
+    private final EndpointClient client;
     private final ResponseRules rules;
     private final ResponseClassifier classifier;
     private final ResponseExcerpts excerpts;
@@ -43,7 +43,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
     private final DeliveryMetrics metrics;
     private final Scheduler clock;
 
-    /** Whether the receiver recognises a repeated request by its idempotency key. */
+    /** Whether the endpoint recognises a repeated request by its idempotency key. */
     private final boolean keyed;
 
     /**
@@ -55,9 +55,9 @@ public final class RequestSender implements Sender<DeliveryRequest> {
     private boolean probeDue;
 
     /**
-     * Creates a sender without contacting the receiver.
+     * Creates a sender without contacting the endpoint.
      *
-     * @param http sends to the receiver; closed with this sender
+     * @param http sends to the endpoint; closed with this sender
      * @param thread runs the callbacks
      */
     public RequestSender(
@@ -68,7 +68,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
             DeliveryMetrics metrics,
             Scheduler clock) {
         this.clock = clock;
-        this.client = new ReceiverClient(http, credentials, thread, EventIdUses.inHeaders(config));
+        this.client = new EndpointClient(http, credentials, thread, EventIdUses.inHeaders(config));
         this.rules = config.responseRules();
         this.classifier = new ResponseClassifier(rules, config.urlDependsOnRecord());
         this.excerpts = new ResponseExcerpts(config);
@@ -84,7 +84,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         client.prepare(probeDue ? () -> probe(delivery, ready, failed) : ready, failed);
     }
 
-    /** Sends OPTIONS, and calls {@code ready} if the receiver itself responds. The status 0 stands for no response. */
+    /** Sends OPTIONS, and calls {@code ready} if the endpoint itself responds. The status 0 stands for no response. */
     private void probe(Delivery<DeliveryRequest> delivery, Runnable ready, Consumer<AttemptResult> failed) {
         client.ask(
                 "OPTIONS",
@@ -129,7 +129,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
     }
 
     /**
-     * Returns the request, with the body of an earlier attempt if that may have been processed. The receiver may hold
+     * Returns the request, with the body of an earlier attempt if that may have been processed. The endpoint may hold
      * that body under the idempotency key, and would then refuse another one.
      */
     private static DeliveryRequest withEarlierBody(Delivery<DeliveryRequest> delivery) {
@@ -164,7 +164,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         }
     }
 
-    private AttemptResult classify(Delivery<DeliveryRequest> delivery, ReceiverClient.Exchange exchange) {
+    private AttemptResult classify(Delivery<DeliveryRequest> delivery, EndpointClient.Exchange exchange) {
         if (exchange.result() instanceof HttpResult.Response response) {
             AttemptResult result = classify(delivery.request(), response);
             if (result.outcome() == AttemptOutcome.FORBIDDEN) {
@@ -178,7 +178,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         HttpResult.NoResponse none = (HttpResult.NoResponse) exchange.result();
 
         boolean mayHaveArrived = none.failure() == Failure.TOO_LATE || none.failure() == Failure.CUT;
-        // The receiver may only have closed an idle connection, and the idempotency key makes a repeat harmless.
+        // The endpoint may only have closed an idle connection, and the idempotency key makes a repeat harmless.
         boolean retryAtOnce =
                 none.failure() == Failure.CUT && keyed && delivery.rememberIfFirst(Delivery.Once.LOST_CONNECTION);
         return mayHaveArrived
@@ -193,7 +193,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
         Supplier<String> body = () -> new String(response.body(), StandardCharsets.UTF_8);
         String cause = Integer.toString(status);
         ResponseClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
-        if (ReceiverClient.hasBrokenOff(response) && rules.lacksTextOfFirstRule(status, body.get())) {
+        if (EndpointClient.hasBrokenOff(response) && rules.lacksTextOfFirstRule(status, body.get())) {
             String message = "status " + status + ", with a body that was truncated or stalled before "
                     + DeliveryOptions.RULES + " could be applied";
             boolean mayBeDone = meaning.outcome().isSuccess() || meaning.mayBeDone() || rules.mayMeanProcessed(status);
@@ -217,8 +217,7 @@ public final class RequestSender implements Sender<DeliveryRequest> {
                 "the endpoint rejects the request (status " + status
                         + "), and by the configured rules the record is invalid; compare it with what the"
                         + " endpoint's API expects";
-            default ->
-                "status " + status + explanation(request.uri(), response) + ResponseClassifier.remedy(status, body);
+            default -> "status " + status + explanation(request.uri(), response) + ResponseClassifier.fix(status, body);
         };
         AttemptResult failure = meaning.mayBeDone()
                 ? AttemptResult.inDoubt(meaning.outcome(), cause, message)

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The pause that a receiver requests: with {@code Retry-After}, or otherwise with the rate limit headers of the IETF
+ * The pause that an endpoint requests: with {@code Retry-After}, or otherwise with the rate limit headers of the IETF
  * drafts. Headers that can't be parsed are ignored.
  */
 final class RequestedPause {
@@ -33,7 +33,7 @@ final class RequestedPause {
      * The pause that the response to a failed request asks for.
      *
      * @param header the first value of a header of the response
-     * @param now the local time, used only if the response doesn't contain the receiver's
+     * @param now the local time, used only if the response doesn't contain the endpoint's
      */
     static Optional<Duration> in(Function<String, Optional<String>> header, Instant now) {
         return header.apply("retry-after")
@@ -61,7 +61,7 @@ final class RequestedPause {
         return seconds(value).or(() -> date(value).map(time -> until(time.getEpochSecond(), header, now)));
     }
 
-    /** The drafts define seconds from now, but many receivers send a Unix time, in seconds or milliseconds. */
+    /** The drafts define seconds from now, but many endpoints send a Unix time, in seconds or milliseconds. */
     private static Optional<Duration> reset(String value, Function<String, Optional<String>> header, Instant now) {
         if (!UNIX_TIME.matcher(value).matches()) {
             return seconds(value);
@@ -70,9 +70,9 @@ final class RequestedPause {
     }
 
     private static Duration until(long unixTime, Function<String, Optional<String>> header, Instant now) {
-        Instant receiverTime =
+        Instant endpointTime =
                 header.apply("date").flatMap(RequestedPause::date).orElse(now);
-        return seconds(Math.max(0, unixTime - receiverTime.getEpochSecond()));
+        return seconds(Math.max(0, unixTime - endpointTime.getEpochSecond()));
     }
 
     private static Optional<Instant> date(String value) {

@@ -132,7 +132,7 @@ final class ResponseClassifier {
     }
 
     /** What to check after this response, as the end of a message. */
-    static String remedy(int status, Supplier<String> body) {
+    static String fix(int status, Supplier<String> body) {
         if (status / 100 == 2) {
             return "; by " + DeliveryOptions.RULES + " or success.status.codes, this response is not a success";
         }

@@ -30,10 +30,10 @@ public final class DeliveryRequest implements Request {
      * @param body empty if the request has none; not copied
      * @param eventId identifies the event in the delivery table, in logs of outcomes and in webhook signatures; empty
      *     if records have none
-     * @param idempotencyKey the key by which the receiver recognises a repeated request, whether it is sent in a header
+     * @param idempotencyKey the key by which the endpoint recognises a repeated request, whether it is sent in a header
      *     or in the body
      * @param recordKey the record's key; empty if it has none. Requests with the same key are sent one after the other
-     * @param outcomeQuery how to ask the receiver whether it has processed the request
+     * @param outcomeQuery how to ask the endpoint whether it has processed the request
      */
     public DeliveryRequest(
             String method,
@@ -83,7 +83,7 @@ public final class DeliveryRequest implements Request {
         return eventId;
     }
 
-    /** Headers don't count, because a producer's retry often has another trace id. */
+    /** Headers don't count, because a producer's retry often has another trace ID. */
     @Override
     public long fingerprint() {
         return Fingerprint.of(List.of(method, uri.toString(), body));
@@ -94,12 +94,12 @@ public final class DeliveryRequest implements Request {
     }
 
     /**
-     * Whether an earlier attempt with this body had no idempotency key. A key contains the event id, so a body without
-     * that id was sent before the option for the key was set.
+     * Whether an earlier attempt with this body had no idempotency key. A key contains the event ID, so a body without
+     * that ID was sent before the option for the key was set.
      */
     @Override
     public boolean lacksKey(byte[] earlierBody) {
-        // Neither body has the id if it had to be escaped.
+        // Neither body has the ID if it had to be escaped.
         return hasKeyOnlyInBody() && hasEventId(body) && !hasEventId(earlierBody);
     }
 
@@ -136,7 +136,7 @@ public final class DeliveryRequest implements Request {
 
     /**
      * Returns what is signed for a look-up or a probe; it is never sent. It has no body, and a new idempotency key,
-     * because the receiver might remember the event's key as delivered.
+     * because the endpoint might remember the event's key as delivered.
      */
     public DeliveryRequest forSigningQuery() {
         Optional<String> id = idempotencyKey.map(key -> UUID.randomUUID().toString());

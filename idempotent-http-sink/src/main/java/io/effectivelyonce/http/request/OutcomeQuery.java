@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A GET request that asks the receiver whether it has processed a request.
+ * A GET request that asks the endpoint whether it has processed a request.
  *
  * @param done the statuses that mean that it has
  * @param text the text that the response contains only if it has; empty if only the status counts
@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 public record OutcomeQuery(URI uri, StatusCodes done, String text) {
 
     /**
-     * Whether the request was processed, according to the receiver's response; empty if it doesn't show that, and the
-     * receiver has to be asked again.
+     * Whether the request was processed, according to the endpoint's response; empty if it doesn't show that, and the
+     * endpoint has to be asked again.
      */
     public Optional<Boolean> wasDone(int status, String body) {
         if (status == 404 || status == 410) {
@@ -26,7 +26,7 @@ public record OutcomeQuery(URI uri, StatusCodes done, String text) {
         return done.contains(status) ? Optional.of(body.contains(text)) : Optional.empty();
     }
 
-    /** The same query for another event; empty unless the address contains the event id. */
+    /** The same query for another event; empty unless the address contains the event ID. */
     public Optional<OutcomeQuery> about(String otherId, String thisId) {
         // only whole values are replaced, and never a part of the host or port
         String address = uri.toString();

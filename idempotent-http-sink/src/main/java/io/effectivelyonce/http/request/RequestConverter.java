@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a record to its request. The result depends only on the record and the configuration, because receivers
+ * Converts a record to its request. The result depends only on the record and the configuration, because endpoints
  * refuse a repeated idempotency key with a different body, or ignore the new body.
  */
 public final class RequestConverter implements RecordConverter<DeliveryRequest> {

@@ -9,7 +9,7 @@ import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The event id and the idempotency key of a record. */
+/** The event ID and the idempotency key of a record. */
 final class RequestIds {
     private final HttpSinkConfig config;
     private final IdempotencyConfig idempotency;
@@ -24,7 +24,7 @@ final class RequestIds {
     }
 
     /**
-     * The event id; empty if none is needed, so that topics without ids can be used.
+     * The event ID; empty if none is needed, so that topics without IDs can be used.
      *
      * @throws RecordException if it is needed but missing
      */
@@ -42,7 +42,7 @@ final class RequestIds {
     /**
      * The idempotency key; empty if none is sent.
      *
-     * @throws RecordException if the receiver wouldn't accept it unchanged
+     * @throws RecordException if the endpoint wouldn't accept it unchanged
      */
     Optional<String> idempotencyKey(Optional<String> eventId) {
         if (!idempotency.enabled() && !signed) {

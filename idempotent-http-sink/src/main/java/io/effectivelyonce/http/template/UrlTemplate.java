@@ -165,7 +165,7 @@ public final class UrlTemplate {
     }
 
     /**
-     * Refuses a value whose bytes a converter has lost by reading them as text, because different keys must not give
+     * Rejects a value whose bytes a converter has lost by reading them as text, because different keys must not give
      * the same URL.
      */
     private void refuseLostBytes(SinkRecord record) {
@@ -173,7 +173,7 @@ public final class UrlTemplate {
                 .forEach(each -> LostBytes.refuse(each.selector(), each.select(record)));
     }
 
-    /** Refuses an empty value, because the path would then mean the parent resource, often a whole collection. */
+    /** Rejects an empty value, because the path would then mean the parent resource, often a whole collection. */
     private static String segment(String value) {
         if (value.isEmpty()) {
             throw new RecordException("a value in the path is empty, which leads to a different path");

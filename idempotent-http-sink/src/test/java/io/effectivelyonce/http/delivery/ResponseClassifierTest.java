@@ -143,14 +143,14 @@ class ResponseClassifierTest {
         String page = "<html><head><title>400 No required SSL certificate was sent</title></head></html>";
 
         assertThat(classify(400, Map.of(), page, Map.of())).isEqualTo(AttemptOutcome.FORBIDDEN);
-        assertThat(ResponseClassifier.remedy(400, () -> page))
+        assertThat(ResponseClassifier.fix(400, () -> page))
                 .contains("https.ssl.keystore.location")
                 .doesNotContain("reject:");
     }
 
     @Test
     void namesLoginOfProxy() {
-        assertThat(ResponseClassifier.remedy(407, () -> ""))
+        assertThat(ResponseClassifier.fix(407, () -> ""))
                 .contains("http.proxy.user")
                 .doesNotContain("reject:");
     }

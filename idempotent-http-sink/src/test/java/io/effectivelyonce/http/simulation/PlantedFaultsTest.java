@@ -44,7 +44,7 @@ class PlantedFaultsTest {
             a lost response that leaves no doubt   # 4   # RequestSender    # || none.failure() == Failure.CUT;                    # ;
             a "no" before the settling time        # 14  # Reconciliation   # else if (hasSettled)                                    # else if (true)
             a maintenance page as an answer        # 9   # Reconciliation   # rules.onlyWithText()                                 # new ResponseRules(java.util.List.of(), null, null)
-            a status that counts without its body  # 19  # ReceiverClient   # !response.isComplete()                               # false
+            a status that counts without its body  # 19  # EndpointClient   # !response.isComplete()                               # false
             a new body under an old key            # 16  # Delivery         # stored.body().or(() -> earlierBody)                  # Optional.empty()
             a doubt that a failover erases         # 138 # Delivery         # else if (tableKnowsEarlierAttempts(given))           # else
             a question that counts as an attempt   # 145 # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.rememberRequestSent();

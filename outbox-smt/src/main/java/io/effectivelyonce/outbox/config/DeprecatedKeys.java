@@ -44,7 +44,7 @@ public final class DeprecatedKeys {
                                 + " and false means ignore.");
     }
 
-    /** The options under their current names. Refuses an option that has different values under two names. */
+    /** The options under their current names. Rejects an option that has different values under two names. */
     public static Map<String, Object> translate(Map<String, ?> options) {
         Map<String, Object> translated = new HashMap<>(options);
         rename(translated, OP_INVALID, BehaviorOptions.UPDATE);

@@ -33,7 +33,7 @@ public final class IgnoredKeys {
                 "An EventRouter option that is ignored, because this transform creates no spans."));
     }
 
-    /** Refuses a misspelt option, and logs the other keys without effect. */
+    /** Rejects a misspelt option, and logs the other keys without effect. */
     public static void check(Map<String, ?> configured) {
         Misspellings unknown = new Misspellings(OutboxOptions.DEFINITION.names(), CONNECT_KEYS::contains);
         Collection<String> misspelt = unknown.in(configured).values();

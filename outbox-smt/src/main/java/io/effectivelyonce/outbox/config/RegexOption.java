@@ -39,7 +39,7 @@ public final class RegexOption {
     }
 
     /**
-     * Refuses a replacement that refers to a group which the expression doesn't have. To find out, the replacement is
+     * Rejects a replacement that refers to a group which the expression doesn't have. To find out, the replacement is
      * applied to an expression that has the same groups and also matches the empty string.
      */
     static void requireGroups(String replacement, String expression) {

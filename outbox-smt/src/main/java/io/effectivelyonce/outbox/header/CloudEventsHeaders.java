@@ -29,7 +29,7 @@ public record CloudEventsHeaders(String source, String contentType) implements H
     /** The names of the headers. */
     public static final List<String> NAMES = List.of(CONTENT_TYPE, SPEC_VERSION, ID, SOURCE, TYPE, SUBJECT, TIME);
 
-    /** Refuses a value that is not a URI reference. */
+    /** Rejects a value that is not a URI reference. */
     public static void requireSource(String key, Object value) {
         if (value == null) {
             return;

@@ -6,9 +6,9 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Headers;
 
 /**
- * Headers with the validated id, type and version of the event, for sinks that use them.
+ * Headers with the validated ID, type and version of the event, for sinks that use them.
  *
- * @param id the name of the header for the event id, or null for no such header
+ * @param id the name of the header for the event ID, or null for no such header
  * @param type the name of the header for the event type, or null for no such header
  * @param version the name of the header for the version
  * @param versionColumn the column with the version, or null for no such header

@@ -59,7 +59,7 @@ public record TraceContextHeaders(String column) implements HeaderWriter {
     }
 
     /**
-     * Whether the text consists of version, trace id, span id and flags. Future versions may have further parts after
+     * Whether the text consists of version, trace ID, span ID and flags. Future versions may have further parts after
      * them.
      */
     private static boolean isTraceParent(String text) {
@@ -73,7 +73,7 @@ public record TraceContextHeaders(String column) implements HeaderWriter {
                 return false;
             }
         }
-        // Version 00 has no further parts, version ff is forbidden, and so is an id of zeros.
+        // Version 00 has no further parts, version ff is forbidden, and so is an ID of zeros.
         boolean knownLength = text.length() == SHAPE.length() || !text.startsWith("00");
         return knownLength
                 && !text.startsWith("ff")

@@ -76,7 +76,7 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
                 .build();
     }
 
-    /** Refuses other text without parsing it. */
+    /** Rejects other text without parsing it. */
     private static void requireDocument(String text) {
         if (!text.startsWith("{") && !text.startsWith("[")) {
             throw new UnusableJsonException("the text doesn't start with an object or an array");

@@ -42,7 +42,7 @@ record LogicalMessage(String prefix, Struct message) {
         return message.schema().field("content") == null ? null : message.get("content");
     }
 
-    /** Whether the message is transactional. Only then does the connector add the id of the transaction. */
+    /** Whether the message is transactional. Only then does the connector add the ID of the transaction. */
     static boolean isTransactional(ChangeEvent event) {
         Struct source = event.source();
         if (source == null) {

@@ -8,12 +8,12 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 /**
  * Decides what the header {@code id} and the key are if their column has bytes, which StringConverter can't write.
  *
- * @param mode has no default, because bytes may be lost, and text would change the ids of a connector that keeps them
+ * @param mode has no default, because bytes may be lost, and text would change the IDs of a connector that keeps them
  */
 public record BinaryIds(Optional<Mode> mode) {
     public static final String OPTION = "binary.id.handling.mode";
 
-    /** The form of binary ids and keys. */
+    /** The form of binary IDs and keys. */
     public enum Mode {
         /** As they are, like EventRouter. */
         BYTES,

@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads the event id of a row. A row without one is invalid, because a consumer could not distinguish a redelivery from
+ * Reads the event ID of a row. A row without one is invalid, because a consumer could not distinguish a redelivery from
  * a new event.
  *
  * <p>The canonical text of a string is the string itself, and that of a number its digits. For 16 bytes it is the usual
  * notation of a UUID, and for fewer or more bytes hexadecimal digits.
  */
 public final class EventIdReader {
-    /** The required format of an id. */
+    /** The required format of an ID. */
     public enum Format {
         /** Any value that has an exact and non-blank text. */
         ANY,
@@ -30,7 +30,7 @@ public final class EventIdReader {
         this.format = format;
     }
 
-    /** The canonical text of the row's id. */
+    /** The canonical text of the row's ID. */
     public String of(OutboxRow row) {
         String column = row.names().id();
         Object stored = row.stored(column);
@@ -71,7 +71,7 @@ public final class EventIdReader {
         return true;
     }
 
-    /** The text of an id; empty if its type has no exact text. */
+    /** The text of an ID; empty if its type has no exact text. */
     public static Optional<String> textOf(Object id) {
         if (id instanceof String text) {
             return Optional.of(text);

@@ -48,7 +48,7 @@ public final class InvalidRowException extends DataException {
         return table;
     }
 
-    /** The event id as text, or {@code unknown} if it can't be read. */
+    /** The event ID as text, or {@code unknown} if it can't be read. */
     public String eventId() {
         return eventId;
     }

@@ -99,7 +99,7 @@ public final class OutboxRow {
     }
 
     /**
-     * The value in the row itself, which may be null: a default of the table must not replace a missing id, version or
+     * The value in the row itself, which may be null: a default of the table must not replace a missing ID, version or
      * route.
      */
     public Object stored(String column) {
@@ -136,7 +136,7 @@ public final class OutboxRow {
         return field;
     }
 
-    /** Names the row for error messages; the event id is {@code unknown} if it can't be read. */
+    /** Names the row for error messages; the event ID is {@code unknown} if it can't be read. */
     public RowReference reference() {
         return reference(change, columns, names);
     }

@@ -5,7 +5,7 @@ import io.effectivelyonce.core.data.ConnectValues;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
- * Refuses values that may be lost in a way that a transform can't see. Connect doesn't tell it the converters, and a
+ * Rejects values that may be lost in a way that a transform can't see. Connect doesn't tell it the converters, and a
  * change event doesn't tell an oid from a bigint. outbox-source knows both, and checks its rows itself.
  *
  * @param accepted whether the user has said that such values are meant as they are

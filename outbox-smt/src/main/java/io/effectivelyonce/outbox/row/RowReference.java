@@ -6,7 +6,7 @@ import io.effectivelyonce.core.PrintableText;
 public record RowReference(String table, String eventId) {
     public static final String UNKNOWN_ID = "unknown";
 
-    /** Returns the event id for a line of the log. */
+    /** Returns the event ID for a line of the log. */
     public String printedId() {
         return PrintableText.of(eventId);
     }

@@ -34,7 +34,7 @@ public final class Converters {
                 : Optional.empty();
     }
 
-    /** Refuses events that are structs or maps when they reach a converter that may lose them. */
+    /** Rejects events that are structs or maps when they reach a converter that may lose them. */
     static void checkStructs(Map<String, String> props, OptionRules rules) {
         List<Transform> transforms = Transform.allOf(props);
         for (int i = transforms.size() - 1; i >= 0 && !transforms.get(i).mayUnwrapValue(); i--) {

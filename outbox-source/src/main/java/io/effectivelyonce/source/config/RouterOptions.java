@@ -57,7 +57,7 @@ public record RouterOptions(String prefix, Map<String, String> options) {
         return options.getOrDefault(option, DEFAULTS.getOrDefault(option, ""));
     }
 
-    /** Whether the column becomes the event's id, key, payload or topic. */
+    /** Whether the column becomes the event's ID, key, payload or topic. */
     public boolean reads(String column) {
         return Stream.of(ID, KEY, PAYLOAD, ROUTE).map(this::column).anyMatch(column::equals);
     }

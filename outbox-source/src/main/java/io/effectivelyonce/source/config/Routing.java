@@ -62,7 +62,7 @@ public final class Routing {
         return router;
     }
 
-    /** Why transforms don't take the rows, each with its remedy. */
+    /** Why transforms don't take the rows, each with its fix. */
     public List<String> obstacles() {
         return obstacles;
     }

@@ -27,7 +27,7 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
 
     /**
      * With a binary log, MySQL refuses to add a column whose default differs for each row, so that is set afterwards.
-     * With INSTANT, a server that would have to copy the table refuses. At the default isolation, the UPDATE that
+     * With INSTANT, a server that would have to copy the table rejects. At the default isolation, the UPDATE that
      * follows would lock the gaps between rows.
      */
     private static final String ADD_COLUMN = SET_LOCK_TIMEOUT + "ALTER TABLE %1$s ADD %2$s %3$s, ALGORITHM=INSTANT;"

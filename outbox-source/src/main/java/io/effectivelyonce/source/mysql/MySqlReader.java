@@ -86,10 +86,10 @@ final class MySqlReader {
                 Optional.empty());
     }
 
-    /** Leaves out rows that were set as published or deleted meanwhile. */
+    /** Leaves out rows that were marked as published or deleted meanwhile. */
     private List<Row> withValues(Connection connection, Schema schema, List<Row> rows) throws SQLException {
         record Content(List<String> key, String digest, Struct values) {}
-        // SELECT key columns, digest, all columns FROM outbox FORCE INDEX (PRIMARY) WHERE waiting AND id IN (?, ?)
+        // SELECT key columns, digest, all columns FROM outbox FORCE INDEX (PRIMARY) WHERE waiting AND ID IN (?, ?)
         String query = "SELECT " + table.keySelected() + ", " + MySqlRowUpdater.digest(digestColumns) + ", "
                 + table.columns().stream().map(MySqlColumn::selected).collect(joining(", ")) + " FROM " + key.from()
                 + " WHERE " + table.rows().waiting() + " AND ";

@@ -53,7 +53,7 @@ final class PostgresReader {
      * ({@code cmin}) and place in the table ({@code ctid}).
      *
      * <p>The transaction is left out for a time that has microseconds. Rows share such a time only within one
-     * transaction, in which savepoints have different ids that would disturb the order.
+     * transaction, in which savepoints have different IDs that would disturb the order.
      */
     static List<String> sortKeys(OutboxTable<PostgresColumn> table) {
         String order = table.order().sql();
@@ -87,7 +87,7 @@ final class PostgresReader {
         List<String> digested = compared.stream()
                 .map(column -> values.get(table.columns().indexOf(column)))
                 .toList();
-        // The transaction id and the sort keys are selected beside the table's own columns, so their names must differ.
+        // The transaction ID and the sort keys are selected beside the table's own columns, so their names must differ.
         String transactionId = table.freeName("__version");
         results.add("bytes, age").add(transactionId).add(ifItFits(PostgresRowUpdater.digest(digested)));
         values.forEach(value -> results.add(ifItFits(value)));

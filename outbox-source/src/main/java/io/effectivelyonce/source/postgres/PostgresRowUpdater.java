@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * <p>CASE and coalesce hide all conditions but the key from the planner, which would otherwise scan the index of all
  * pending rows.
  *
- * <p>An unchanged {@code xmin} is a shortcut that saves computing a row's digest again. Transaction ids repeat after a
+ * <p>An unchanged {@code xmin} is a shortcut that saves computing a row's digest again. Transaction IDs repeat after a
  * failover, so the caller leaves them empty unless the server still has the batch that the source stored when it read
  * the rows.
  */

@@ -44,7 +44,7 @@ public final class Advice {
         this.config = config;
     }
 
-    /** What could publish the wrong rows, lose events, disturb their order or slow the polls, each with its remedy. */
+    /** What could publish the wrong rows, lose events, disturb their order or slow the polls, each with its fix. */
     public List<String> warnings(Connection connection) throws SQLException {
         List<String> warnings = new ArrayList<>();
         FrameworkOutboxWarning.of(table, config)

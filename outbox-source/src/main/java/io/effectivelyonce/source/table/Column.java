@@ -75,7 +75,7 @@ public interface Column {
 
     Object read(ResultSet row, int index) throws SQLException;
 
-    /** The hexadecimal digits of a binary id that is shown as a UUID or as such digits. */
+    /** The hexadecimal digits of a binary ID that is shown as a UUID or as such digits. */
     static Optional<String> digitsOf(String shown) {
         return Optional.of(shown.replace("-", "").toLowerCase(Locale.ROOT))
                 .filter(digits -> digits.length() % 2 == 0 && digits.matches("\\p{XDigit}+"));

@@ -30,8 +30,8 @@ public final class Grants {
     }
 
     /**
-     * What the user lacks and the remedy, if that may have caused the failure. It rolls back the failed transaction,
-     * and leaves another open.
+     * What the user lacks and the fix, if that may have caused the failure. It rolls back the failed transaction, and
+     * leaves another open.
      */
     public static Optional<String> explain(
             SQLException failure, Connection connection, Dialect dialect, SourceConfig config) {

@@ -9,6 +9,6 @@ import java.util.OptionalLong;
  *     table
  * @param heldByPublishedColumn how many of them meet the pending condition although their published column is set,
  *     which is a mistake and not a decision
- * @param text the numbers in words, with the remedy and the query that lists the rows
+ * @param text the numbers in words, with the fix and the query that lists the rows
  */
 public record LeftAlone(OptionalLong rows, long heldByPublishedColumn, String text) {}

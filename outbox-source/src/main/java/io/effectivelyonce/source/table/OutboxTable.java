@@ -24,7 +24,7 @@ import org.apache.kafka.connect.data.Struct;
  * @param cascade a foreign key by which the deletion of a row would delete others of this table; empty without a
  *     retention
  * @param order the column in whose order rows are published
- * @param rows which rows are pending, and how they are set as published
+ * @param rows which rows are pending, and how they are marked as published
  */
 public record OutboxTable<C extends Column>(
         TableName name, List<C> columns, C order, PendingRows<C> rows, Optional<String> cascade) {
@@ -74,7 +74,7 @@ public record OutboxTable<C extends Column>(
     }
 
     /**
-     * The columns by which a row is recognised when it is set as published: its key and those that reach its record.
+     * The columns by which a row is recognised when it is marked as published: its key and those that reach its record.
      * Others may change meanwhile, as a number of attempts does. Unknown transforms may read any column, except those
      * that the options name as the relay's own.
      */

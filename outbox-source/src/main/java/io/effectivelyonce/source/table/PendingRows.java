@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which rows are to be published, and how they are set as published, in SQL. A row is <i>pending</i> if its published
- * column is unset and it meets the user's condition, and it <i>waits</i> if it is also due.
+ * Which rows are to be published, and how they are marked as published, in SQL. A row is <i>pending</i> if its
+ * published column is unset and it meets the user's condition, and it <i>waits</i> if it is also due.
  *
  * @param publishedColumn the timestamp or boolean that is set in published rows
  * @param due the column with the time from which a row may be published
@@ -97,7 +97,7 @@ public record PendingRows<C extends Column>(
         return assignments.filter(text -> text.assigns(column.name())).isPresent();
     }
 
-    /** Whether the column says which rows wait, or is assigned when a row is set as published. */
+    /** Whether the column says which rows wait, or is assigned when a row is marked as published. */
     boolean uses(Column column) {
         return tests(column) || sets(column) || due.filter(column::equals).isPresent();
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * <p>The <em>published column</em> is the timestamp or boolean that is set in published rows. A row is pending while
  * that column is unset and the row meets the <em>user's condition</em>. The <em>assignments</em> are the user's further
- * changes to a row that is set as published. The <em>due</em> column has the time from which a row may be published.
+ * changes to a row that is marked as published. The <em>due</em> column has the time from which a row may be published.
  */
 public final class Retention {
     /** The usual names of columns that describe an event, and so say nothing of its delivery. */
@@ -44,7 +44,7 @@ public final class Retention {
         this.config = config;
     }
 
-    /** The condition for the rows that may be deleted, among those that were set as published before this time. */
+    /** The condition for the rows that may be deleted, among those that were marked as published before this time. */
     public String expired(Connection connection, StateTables state, String time) throws SQLException {
         return obstacle().isPresent() ? "false" : table.published().before(time) + " AND " + proof(connection, state);
     }
@@ -143,7 +143,7 @@ public final class Retention {
         return rows.publishedColumn().equals(Optional.of(column));
     }
 
-    /** Why no row at all is deleted although a retention is set, and the remedy. */
+    /** Why no row at all is deleted although a retention is set, and the fix. */
     public Optional<String> obstacle() {
         return table.cascade()
                 .map(key ->
@@ -156,11 +156,11 @@ public final class Retention {
     }
 
     private Optional<String> whyPublishedColumnProvesNothing() {
-        String remedy = ", or set a constant status in " + SourceOptions.ASSIGNMENTS + ", such as status = 'sent'";
+        String fix = ", or set a constant status in " + SourceOptions.ASSIGNMENTS + ", such as status = 'sent'";
         if (rows.publishedColumn().filter(Column::isSetByDatabase).isPresent()) {
             return Optional.of(
                     "a default or a trigger may set the published column of a row that was never sent. Remove that default or trigger"
-                            + remedy);
+                            + fix);
         }
         return table.columns().stream()
                 .filter(column -> !isPublishedColumn(column) && rows.tests(column))
@@ -170,6 +170,6 @@ public final class Retention {
                 .findFirst()
                 .map(column -> "column " + column.name()
                         + " decides which rows are pending, and the value that it gets doesn't"
-                        + " distinguish a published row from a failed row. Leave it out of the assignments" + remedy);
+                        + " distinguish a published row from a failed row. Leave it out of the assignments" + fix);
     }
 }

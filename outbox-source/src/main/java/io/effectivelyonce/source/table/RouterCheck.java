@@ -21,9 +21,9 @@ public final class RouterCheck {
 
     /** The consequences of a finding, the gravest first. Each finding is also a warning. */
     private enum Severity {
-        /** No row can become a usable event, so validation refuses and the task fails. */
+        /** No row can become a usable event, so validation rejects and the task fails. */
         FAILS_TASK,
-        /** Validation refuses, but the router may never get a row, so a connector that runs may be of use. */
+        /** Validation rejects, but the router may never get a row, so a connector that runs may be of use. */
         FAILS_VALIDATION,
         /** The source can't tell whether anything is wrong. */
         WARNING
@@ -49,7 +49,7 @@ public final class RouterCheck {
         return atLeast(Severity.FAILS_TASK).findFirst();
     }
 
-    /** Why validation refuses the configuration. */
+    /** Why validation rejects the configuration. */
     public Optional<String> validationFailure() {
         return atLeast(Severity.FAILS_VALIDATION).findFirst();
     }
@@ -152,7 +152,9 @@ public final class RouterCheck {
         }
     }
 
-    /** The usual converters make bytes unreadable, and that shows only when the rows are set as published already. */
+    /**
+     * The usual converters make bytes unreadable, and that shows only when the rows are marked as published already.
+     */
     private void checkBinaryIds(RouterOptions router) {
         String mode = "binary.id.handling.mode";
         for (String column : List.of(router.column(RouterOptions.ID), router.column(RouterOptions.KEY))) {
@@ -186,11 +188,11 @@ public final class RouterCheck {
             return;
         }
         String finding = "Column " + column + " is binary, and " + loss.get() + ", which loses its bytes";
-        String remedy = ". Set " + option + "=" + converterForBytes + ", or use a text column";
+        String fix = ". Set " + option + "=" + converterForBytes + ", or use a text column";
         if (routing.hasUnknownEarlier() || routing.hasUnknownLater()) {
-            report(Severity.WARNING, finding + ", unless another transform decodes them" + remedy);
+            report(Severity.WARNING, finding + ", unless another transform decodes them" + fix);
         } else {
-            report(Severity.FAILS_TASK, finding + remedy);
+            report(Severity.FAILS_TASK, finding + fix);
         }
     }
 

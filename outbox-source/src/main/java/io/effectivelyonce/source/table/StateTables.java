@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>The owner is the only connector that may publish the outbox. A batch is stored from before it is sent until its
- * rows are set as published, so that the offset in Kafka tells the next task which rows are left. Each batch has a
+ * rows are marked as published, so that the offset in Kafka tells the next task which rows are left. Each batch has a
  * separate row, so a task that was replaced can't disturb its successor.
  *
  * <p>The takeover is the moment from which only this source writes the published column, so that older values are
@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * has the time of the insert.
  */
 public abstract class StateTables extends PluginTable {
-    /** The kinds of message that a task leaves in the table. The stored ids are made of these names. */
+    /** The kinds of message that a task leaves in the table. The stored IDs are made of these names. */
     public enum StatusRow {
         /** Tells the CLI why the task makes no progress. */
         STALL,
@@ -272,7 +272,9 @@ public abstract class StateTables extends PluginTable {
                 > 0;
     }
 
-    /** The rows of a batch; none if they are set as published already, or if the table has got another primary key. */
+    /**
+     * The rows of a batch; none if they are marked as published already, or if the table has got another primary key.
+     */
     public ReadRows rows(Connection connection, String batch) throws SQLException {
         List<List<String>> lines = lines(connection, batch, /* condition= */ "true");
         List<String> last = lines.isEmpty() ? List.of() : lines.get(lines.size() - 1);

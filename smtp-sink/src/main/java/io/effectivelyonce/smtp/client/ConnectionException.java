@@ -2,7 +2,7 @@ package io.effectivelyonce.smtp.client;
 
 import io.effectivelyonce.delivery.AttemptOutcome;
 
-/** There is no usable connection to the mail server. The message says what to do, and never contains a secret. */
+/** There is no usable connection to the SMTP server. The message says what to do, and never contains a secret. */
 public final class ConnectionException extends Exception {
     private static final long serialVersionUID = 1L;
 

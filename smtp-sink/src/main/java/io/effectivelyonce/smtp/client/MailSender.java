@@ -31,16 +31,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the attempts to send mails, each on a separate thread. These are the steps of an attempt:
+ * Makes the attempts to send emails, each on a separate thread. These are the steps of an attempt:
  *
  * <ol>
- *   <li>The mail is uploaded without its final dot. If the process dies, the server discards the mail.
+ *   <li>The email is uploaded without its final dot. If the process dies, the server discards the email.
  *   <li>The task claims the event, by committing the attempt to the delivery table. If the process dies from now on,
- *       the mail is unknown.
+ *       the email is unknown.
  *   <li>The final dot is sent, and the server's reply is the result.
  * </ol>
  *
- * <p>A result is committed no later than the next attempt, so each connection leaves at most one mail unknown.
+ * <p>A result is committed no later than the next attempt, so each connection leaves at most one email unknown.
  */
 public final class MailSender implements Sender<Mail> {
     private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
@@ -192,7 +192,7 @@ public final class MailSender implements Sender<Mail> {
             try {
                 return confirmed.get(CLAIM_TIME.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                // A server that gives up first would make the mail look unknown. The attempt still lasts until
+                // A server that gives up first would make the email look unknown. The attempt still lasts until
                 // the table has answered, so that no more attempts are unfinished than there are connections.
                 connection.disconnect();
                 return confirmed.get();
@@ -205,7 +205,7 @@ public final class MailSender implements Sender<Mail> {
         }
     }
 
-    /** The reply is kept because it usually has the id of the mail in the server's queue. */
+    /** The reply is kept because it usually has the ID of the email in the server's queue. */
     private static AttemptResult accepted(Mail mail, Reply reply) {
         Map<String, Object> response = new LinkedHashMap<>();
         response.put(SmtpSinkConfig.MESSAGE_ID_FIELD, mail.messageId());

@@ -20,7 +20,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 
 /**
- * A task's way to its mail server: the settings for TLS, the login, and the connections. It contacts no server before a
+ * A task's way to its SMTP server: the settings for TLS, the login, and the connections. It contacts no server before a
  * connection is used.
  */
 public final class MailServer implements AutoCloseable {
@@ -44,7 +44,7 @@ public final class MailServer implements AutoCloseable {
         timer.setRemoveOnCancelPolicy(true);
     }
 
-    /** Fetches a token if one is needed, connects and logs in. It sends no mail. */
+    /** Fetches a token if one is needed, connects and logs in. It sends no email. */
     public void check(Duration timeout) throws ConnectionException, InterruptedException, ExecutionException {
         CompletableFuture<Optional<NoCredentialsException>> fetched = new CompletableFuture<>();
         logins.prepare(Runnable::run, fetched::complete);

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The server's reply to one step of a mail.
+ * The server's reply to one step of an email.
  *
  * @param code 0 if no reply came, or none that could be read
  * @param text the whole reply in one line, which may quote addresses
@@ -16,7 +16,7 @@ record Reply(Step step, int code, String text) {
     private static final Pattern ADDRESS = Pattern.compile("<[^<>]*+>:?|\"[^\"]*+\"@\\S*+|(?<!\\S)[^\\s@]*+@\\S*+");
     private static final int MAX_QUOTED_LENGTH = 300;
 
-    /** The steps of sending a mail, each with its words in messages. */
+    /** The steps of sending an email, each with its words in messages. */
     enum Step {
         SENDER("the sender"),
         RECIPIENT("a recipient"),

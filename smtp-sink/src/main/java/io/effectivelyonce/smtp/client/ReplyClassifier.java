@@ -17,23 +17,23 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Says what a reply means. Only a reply that is known to concern the mail itself rejects its record at once. Servers
- * also use permanent codes for troubles that concern all mails, such as a missing permission to relay or a quota.
+ * Says what a reply means. Only a reply that is known to concern the email itself rejects its record at once. Servers
+ * also use permanent codes for troubles that concern all emails, such as a missing permission to relay or a quota.
  *
  * <p>A reply has a code such as 550, often a status such as 5.1.1, and words, which are its text without addresses. The
  * patterns whose names end in {@code _TEXT} match the words, and the others match the status.
  *
  * <p>The step of a reply says what it answers: the sender, a recipient, the upload, or the final dot that completes the
- * mail. The outcomes mean:
+ * email. The outcomes mean:
  *
  * <ul>
  *   <li>{@code INVALID}: the record is rejected at once.
- *   <li>{@code FAILED}: the mail is tried again. {@code UNRESOLVED} is the same, but says nothing about the server's
- *       health. {@code DEFERRED} counts against the mail only while the server accepts others.
+ *   <li>{@code FAILED}: the email is tried again. {@code UNRESOLVED} is the same, but says nothing about the server's
+ *       health. {@code DEFERRED} counts against the email only while the server accepts others.
  *   <li>{@code MISCONFIGURED}: the refusal is permanent, but rarely the fault of one record.
  *   <li>{@code DELAYED}: the records with this key wait, and nothing is wrong.
- *   <li>{@code UNAVAILABLE} and {@code BLOCKED}: an outage. The second may affect only some mails.
- *   <li>{@code PAUSED} and {@code THROTTLED}: all mails wait, because the server is off or wants fewer mails.
+ *   <li>{@code UNAVAILABLE} and {@code BLOCKED}: an outage. The second may affect only some emails.
+ *   <li>{@code PAUSED} and {@code THROTTLED}: all emails wait, because the server is off or wants fewer emails.
  * </ul>
  */
 final class ReplyClassifier implements Statuses {
@@ -59,10 +59,10 @@ final class ReplyClassifier implements Statuses {
     private static final Pattern UNKNOWN_RECIPIENT_TEXT = Pattern.compile(
             "(?i)(user|recipient|mailbox) (unknown|not found)|(unknown|invalid|no such) (user|recipient|mailbox)|unrouteable address");
 
-    /** Postfix refuses a sender only at the first recipient, and with 5.1.0. */
+    /** Postfix rejects a sender only at the first recipient, and with 5.1.0. */
     private static final Pattern SENDER_TEXT = Pattern.compile("(?i)\\bsender\\b");
 
-    /** Postfix also refuses the name in the greeting only at the first recipient. */
+    /** Postfix also rejects the name in the greeting only at the first recipient. */
     private static final Pattern GREETING_TEXT = Pattern.compile("(?i)helo command rejected|invalid (helo|ehlo)");
 
     private static final Pattern TOO_LARGE = Pattern.compile("5\\.3\\.4|5\\.2\\.3");
@@ -72,12 +72,12 @@ final class ReplyClassifier implements Statuses {
 
     /**
      * These limits are the sender's, even if the reply also speaks of a mailbox, of recipients or of the login.
-     * Exchange Online stores each submitted mail in the sender's mailbox, which can be full.
+     * Exchange Online stores each submitted email in the sender's mailbox, which can be full.
      */
     private static final Pattern LIMIT_OF_SENDER_TEXT = Pattern.compile("(?i)submission\\.exception:quotaexceeded"
             + "|sender throttled|too many recipients from|(send(ing)? (limit|quota)|credits) exceeded");
 
-    /** The statuses for a limit on one mail's recipients or content, which no waiting lifts. */
+    /** The statuses for a limit on one email's recipients or content, which no waiting lifts. */
     private static final Pattern LIMIT_OF_MAIL = Pattern.compile("[45]\\.5\\.3|5\\.6\\.\\d+");
 
     /** The same in words, also for the recipient's mailbox. */
@@ -88,14 +88,14 @@ final class ReplyClassifier implements Statuses {
     private static final Pattern OFF_TEXT =
             Pattern.compile("(?i)shut(ting )?down|(not |un)available|timeout|(system|configuration) error");
 
-    /** The statuses for a mail system that has a fault, is full, accepts no mail or is misconfigured (RFC 3463). */
+    /** The statuses for an email system that has a fault, is full, accepts no email or is misconfigured (RFC 3463). */
     private static final Pattern SERVER_FAULT = Pattern.compile("4\\.3\\.[0125]");
 
-    /** The same in words. Postfix says that the service is unavailable if it can't reach a mail filter. */
+    /** The same in words. Postfix says that the service is unavailable if it can't reach an email filter. */
     private static final Pattern SERVER_FAULT_TEXT =
             Pattern.compile("(?i)system storage|disk space|service unavailable");
 
-    /** The statuses for an address, a mailbox, a mail's content and its number of recipients (RFC 3463). */
+    /** The statuses for an address, a mailbox, an email's content and its number of recipients (RFC 3463). */
     private static final Pattern OF_ONE_MAIL = Pattern.compile("4\\.[126]\\.\\d+|4\\.5\\.3");
 
     /** The same in words. */
@@ -139,7 +139,7 @@ final class ReplyClassifier implements Statuses {
     }
 
     /**
-     * Classifies a reply after which all mails wait: {@code PAUSED} if the server is off, and otherwise
+     * Classifies a reply after which all emails wait: {@code PAUSED} if the server is off, and otherwise
      * {@code THROTTLED}.
      */
     static AttemptOutcome whenBusy(Reply reply) {
@@ -167,13 +167,13 @@ final class ReplyClassifier implements Statuses {
     }
 
     /**
-     * Classifies a reply other than the acceptance of a complete mail. A reply can match several rules, and the first
+     * Classifies a reply other than the acceptance of a complete email. A reply can match several rules, and the first
      * match wins:
      *
      * <ol>
-     *   <li>A code below 400 refuses nothing, so it counts as a missing reply.
+     *   <li>A code below 400 rejects nothing, so it counts as a missing reply.
      *   <li>The configured rules override all built-in ones.
-     *   <li>An unknown recipient and a mail that is too large come before limits, because their replies often name a
+     *   <li>An unknown recipient and an email that is too large come before limits, because their replies often name a
      *       limit, which no waiting would lift.
      *   <li>Limits come before the login and the relay, because a reply about a limit often names the sender, and would
      *       look like a missing permission.
@@ -257,7 +257,8 @@ final class ReplyClassifier implements Statuses {
             if (reply.status().equals(SERVER_FULL)) {
                 return ofTemporaryFailure(reply, words);
             }
-            // Throttling is waited out for ever, but the configured limits on retries must be able to end such a mail.
+            // Throttling is waited out for ever, but the configured limits on retries must be able to end such an
+            // email.
             return result(AttemptOutcome.FAILED, reply, "the limit is for this email or its recipient" + TIME_LIMIT);
         }
         AttemptOutcome outcome = whenBusy(reply);
@@ -272,7 +273,7 @@ final class ReplyClassifier implements Statuses {
         if (refusesPasswords(reply)) {
             return Optional.of(result(AttemptOutcome.BLOCKED, CREDENTIALS, reply, USE_OAUTH));
         }
-        // Exchange Online accepts the login, and opens the sender's mailbox only when it has the mail.
+        // Exchange Online accepts the login, and opens the sender's mailbox only when it has the email.
         if (words.contains("mailbox logon failure")) {
             return Optional.of(result(
                     AttemptOutcome.BLOCKED,
@@ -332,7 +333,7 @@ final class ReplyClassifier implements Statuses {
                 || !namesOneMail(reply, words);
     }
 
-    /** Servers describe their faults in many ways, so a temporary failure is one mail's only if the reply says so. */
+    /** Servers describe their faults in many ways, so a temporary failure is one email's only if the reply says so. */
     private static boolean namesOneMail(Reply reply, String words) {
         return reply.code() == MAILBOX_UNAVAILABLE
                 || OF_ONE_MAIL.matcher(reply.status()).matches()
@@ -340,8 +341,8 @@ final class ReplyClassifier implements Statuses {
     }
 
     /**
-     * Returns whether a policy refuses this recipient. Postfix can also say that to a client without a login, so such a
-     * mail is not rejected at once, but only by the configured limits on retries.
+     * Returns whether a policy rejects this recipient. Postfix can also say that to a client without a login, so such
+     * an email is not rejected at once, but only by the configured limits on retries.
      */
     private static boolean deniesRecipient(Reply reply, String words) {
         return reply.step() == Step.RECIPIENT
@@ -362,7 +363,7 @@ final class ReplyClassifier implements Statuses {
     }
 
     /**
-     * Returns whether the server refuses the sender, or to relay. That counts as an outage even while other mails
+     * Returns whether the server rejects the sender, or to relay. That counts as an outage even while other emails
      * succeed, because those may go to the server's own domain.
      */
     private static boolean refusesSenderOrRelay(Reply reply, String words) {
@@ -393,7 +394,7 @@ final class ReplyClassifier implements Statuses {
 
     private AttemptResult result(AttemptOutcome outcome, String cause, Reply reply, String explanation) {
         String excerpt = reply.text().substring(0, Math.min(reply.text().length(), maxErrorLength));
-        // The operator needs the server's reason while a mail waits. The reply for an invalid one can name its user.
+        // The operator needs the server's reason while an email waits. The reply for an invalid one can name its user.
         String shown = outcome == AttemptOutcome.INVALID ? reply.toString() : reply.quoted();
         String message = "the SMTP server rejects " + reply.step().subject + " with " + shown + ": " + explanation;
         return AttemptResult.of(outcome, cause, message)

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * One connection to the mail server, which is opened when a mail needs it and then stays open. One thread at a time
+ * One connection to the SMTP server, which is opened when an email needs it and then stays open. One thread at a time
  * sends over it, and any thread may {@link #close} it.
  */
 final class SmtpConnection {
     /**
-     * An older session gets no further mail. The server's name may have a new address, or a firewall may have forgotten
-     * the connection, so that the next command would wait for its timeout.
+     * An older session gets no further email. The server's name may have a new address, or a firewall may have
+     * forgotten the connection, so that the next command would wait for its timeout.
      */
     private static final Duration MAX_AGE = Duration.ofMinutes(3);
 
@@ -70,7 +70,7 @@ final class SmtpConnection {
     }
 
     /**
-     * Sends all of a mail except its final dot. Returns the reply that has ended the attempt instead, or empty if
+     * Sends all of an email except its final dot. Returns the reply that has ended the attempt instead, or empty if
      * {@link #finish} or {@link #disconnect} must follow.
      */
     Optional<Reply> upload(Mail mail, Login login, Duration timeout) throws ConnectionException {
@@ -79,7 +79,7 @@ final class SmtpConnection {
             Future<?> deadline = closeAfter(timeout);
             try {
                 Optional<Reply> failure = upload(mail);
-                // Servers end a session that is idle, has sent many mails or has an expired token. A new one may work.
+                // Servers end a session that is idle, has sent many emails or has an expired token. A new one may work.
                 if (failure.isEmpty() || failure.get().step() != Step.SENDER || deadline.isDone()) {
                     return failure;
                 }
@@ -100,7 +100,7 @@ final class SmtpConnection {
     }
 
     /**
-     * After a failure the session is reset for the next mail. It is closed if there was no error reply, or if RSET
+     * After a failure the session is reset for the next email. It is closed if there was no error reply, or if RSET
      * fails.
      */
     private Optional<Reply> upload(Mail mail) {
@@ -126,7 +126,7 @@ final class SmtpConnection {
         return !socket.isClosed();
     }
 
-    /** Sends the final dot, after which the server may deliver the mail. */
+    /** Sends the final dot, after which the server may deliver the email. */
     Reply finish(Duration timeout) {
         Future<?> deadline = closeAfter(timeout);
         Reply reply = transport.command(Step.FINAL_DOT, ".");
@@ -152,13 +152,13 @@ final class SmtpConnection {
         return timer.schedule(() -> closeQuietly(current), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Ends the session without QUIT, so that the server discards a mail that lacks its final dot. */
+    /** Ends the session without QUIT, so that the server discards an email that lacks its final dot. */
     void disconnect() {
         closeQuietly(socket);
         transport = null;
     }
 
-    /** Ends a session in which no mail is under way, without waiting for the server. */
+    /** Ends a session in which no email is under way, without waiting for the server. */
     void quit() {
         try {
             if (transport != null) {

@@ -13,8 +13,8 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /**
- * Sends a mail in two parts, so that the attempt can be committed to the delivery table before the final dot. The
- * library's {@code sendMessage} has no such pause, and its exceptions don't say reliably whether a mail may have been
+ * Sends an email in two parts, so that the attempt can be committed to the delivery table before the final dot. The
+ * library's {@code sendMessage} has no such pause, and its exceptions don't say reliably whether an email may have been
  * accepted.
  */
 final class SmtpTransport extends SMTPTransport {
@@ -34,7 +34,7 @@ final class SmtpTransport extends SMTPTransport {
         this.socket = socket;
     }
 
-    /** An oversized reply keeps the code with which it began, because it may confirm a mail. */
+    /** An oversized reply keeps the code with which it began, because it may confirm an email. */
     @Override
     protected synchronized int readServerResponse() throws MessagingException {
         socket.beginReply();
@@ -75,7 +75,7 @@ final class SmtpTransport extends SMTPTransport {
             return super.simpleCommand(command);
         }
         int code = command.length() > MAX_COMMAND_LENGTH ? logInWithTwoLines(command) : super.simpleCommand(command);
-        // A server that refuses a token first sends details as a challenge, and replies only after an empty line.
+        // A server that rejects a token first sends details as a challenge, and replies only after an empty line.
         return code == CHALLENGE && command.startsWith("AUTH XOAUTH2 ") ? super.simpleCommand("") : code;
     }
 
@@ -97,8 +97,8 @@ final class SmtpTransport extends SMTPTransport {
     }
 
     /**
-     * Sends the envelope and all of a mail except its final dot. Returns the reply that has ended the attempt instead,
-     * or empty if the mail only lacks the dot.
+     * Sends the envelope and all of an email except its final dot. Returns the reply that has ended the attempt
+     * instead, or empty if the email only lacks the dot.
      */
     synchronized Optional<Reply> upload(Mail mail) {
         String size = supportsExtension("SIZE") ? " SIZE=" + mail.size() : "";

@@ -1,2 +1,2 @@
-/** Talks to the mail server, and says what its replies mean. */
+/** Talks to the SMTP server, and says what its replies mean. */
 package io.effectivelyonce.smtp.client;

@@ -23,14 +23,14 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 public record AttachmentOptions(String id) {
     private static final Pattern ID = Pattern.compile("[\\w-]{1,64}");
 
-    /** Finds the id in a reference to an inline image, such as {@code src="cid:logo"}. */
+    /** Finds the ID in a reference to an inline image, such as {@code src="cid:logo"}. */
     private static final Pattern CONTENT_ID = Pattern.compile("[\"'(=]cid:([\\w.@-]+)[\"') >]");
 
     /** The types multipart and message can't be sent as base64. */
     private static final Pattern MEDIA_TYPE =
             Pattern.compile("(?i)(?!multipart/|message/)[\\w.+-]+/[\\w.+-]+(; *[\\w-]+=[\\w.+-]+)*");
 
-    /** Returns the attachments of a configuration, in the order in which a mail has them. */
+    /** Returns the attachments of a configuration, in the order in which an email has them. */
     public static List<AttachmentOptions> of(OptionValues values) {
         List<AttachmentOptions> all = new ArrayList<>(listed(values.configured()));
         if (values.isSet(MailOptions.ATTACHMENT)) {
@@ -148,7 +148,7 @@ public record AttachmentOptions(String id) {
         }
     }
 
-    /** Refuses HTML that would show a broken image. */
+    /** Rejects HTML that would show a broken image. */
     private static void checkReferences(OptionValues values, OptionRules rules) {
         for (String option : LocalizedOption.keys(values, Markup.HTML.option())) {
             CONTENT_ID

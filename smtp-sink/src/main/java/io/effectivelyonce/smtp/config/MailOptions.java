@@ -12,7 +12,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
-/** Options for the mail of a record. */
+/** Options for the email of a record. */
 public final class MailOptions {
     public static final String FROM = "mail.from";
     public static final String TO = "mail.to";

@@ -9,7 +9,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
-/** Options that decide whether a mail is sent, sent again or rejected. */
+/** Options that decide whether an email is sent, sent again or rejected. */
 final class OutcomeOptions {
     private OutcomeOptions() {}
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.smtp.config;
 
-/** How the connection to the mail server is encrypted. */
+/** How the connection to the SMTP server is encrypted. */
 public enum Security {
     /** The connection begins in clear text, and must change to TLS before anything else is sent. */
     STARTTLS,

@@ -27,7 +27,7 @@ public final class SmtpSinkConfig extends DeliveryConfig {
     /** The options with the templates of the body. */
     static final List<String> BODIES = List.of(Markup.TEXT.option(), Markup.HTML.option());
 
-    /** What the delivery table's column {@code response} has of a mail that was sent. */
+    /** What the delivery table's column {@code response} has of an email that was sent. */
     public static final String MESSAGE_ID_FIELD = "message_id";
 
     public static final String REPLY_FIELD = "reply";
@@ -53,7 +53,7 @@ public final class SmtpSinkConfig extends DeliveryConfig {
         this.values = values;
     }
 
-    /** Returns the values of the options, for those that describe the mail. */
+    /** Returns the values of the options, for those that describe the email. */
     public OptionValues values() {
         return values;
     }
@@ -82,7 +82,7 @@ public final class SmtpSinkConfig extends DeliveryConfig {
         return values.getChoice(ServerOptions.SECURITY, Security.class);
     }
 
-    /** The settings for TLS, which apply to the mail server and the token server. */
+    /** The settings for TLS, which apply to the SMTP server and the token server. */
     public HttpSettings tlsSettings() {
         return new HttpSettings(ServerOptions.TLS, values.configured());
     }
@@ -128,7 +128,7 @@ public final class SmtpSinkConfig extends DeliveryConfig {
         return true;
     }
 
-    /** The lease is short, because an unknown mail holds up its key so long after a crash. The sender renews it. */
+    /** The lease is short, because an unknown email holds up its key so long after a crash. The sender renews it. */
     @Override
     public Duration lease() {
         return SEND_WITHIN.plus(RECORD_WITHIN);

@@ -20,7 +20,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * Gives one attachment its content, its name and its type for a record.
  *
- * <p>Every mail carries all constant inline images, even those that its template doesn't show.
+ * <p>Every email carries all constant inline images, even those that its template doesn't show.
  */
 final class AttachmentTemplate {
     private static final String ANY_FILE = "application/octet-stream";
@@ -40,7 +40,7 @@ final class AttachmentTemplate {
     private final Optional<String> type;
     private final Optional<String> contentId;
 
-    /** All mails share this content, because a poll of 500 small records would otherwise hold 500 copies of it. */
+    /** All emails share this content, because a poll of 500 small records would otherwise hold 500 copies of it. */
     private final Optional<FileContent> constant;
 
     AttachmentTemplate(AttachmentOptions optionNames, OptionValues options) {

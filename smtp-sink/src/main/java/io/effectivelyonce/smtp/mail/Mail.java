@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** The encoded mail for a record, with its envelope. */
+/** The encoded email for a record, with its envelope. */
 public final class Mail implements Request {
     private final String eventId;
     private final Optional<Object> recordKey;
@@ -45,7 +45,7 @@ public final class Mail implements Request {
     }
 
     /**
-     * Returns the headers and the body as the server gets them. The bytes are not a copy, and other mails may share
+     * Returns the headers and the body as the server gets them. The bytes are not a copy, and other emails may share
      * them.
      */
     public List<byte[]> chunks() {
@@ -62,7 +62,7 @@ public final class Mail implements Request {
         return eventId;
     }
 
-    /** The delivery table gets only what an operator needs to find the mail: its Message-ID, addresses and subject. */
+    /** The delivery table gets only what an operator needs to find the email: its Message-ID, addresses and subject. */
     @Override
     public byte[] body() {
         return summary;

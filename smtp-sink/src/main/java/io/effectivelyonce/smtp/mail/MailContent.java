@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a mail says, before it is encoded. It contains values of the record.
+ * What an email says, before it is encoded. It contains values of the record.
  *
  * @param bounceAddress the envelope's sender, if it is not the address in {@code From}
  * @param addresses the addresses by the names of their headers, including {@code Bcc}
@@ -32,10 +32,10 @@ public record MailContent(
     static final String MESSAGE_ID = "Message-ID";
 
     /**
-     * A file that is sent with the mail.
+     * A file that is sent with the email.
      *
      * @param contentId the name by which the HTML refers to an inline image
-     * @param isShared whether all mails of the task have the same object as their content
+     * @param isShared whether all emails of the task have the same object as their content
      */
     public record Attachment(
             String name, String type, Optional<String> contentId, FileContent content, boolean isShared) {
@@ -50,7 +50,7 @@ public record MailContent(
         return bounceAddress.orElse(addresses.get(FROM).get(0)).address();
     }
 
-    /** Returns each address that gets the mail once. */
+    /** Returns each address that gets the email once. */
     List<String> recipients() {
         return Stream.of(TO, CC, BCC)
                 .flatMap(header -> addresses.get(header).stream())

@@ -13,11 +13,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts a record to its encoded mail, within the limits for size and recipients. */
+/** Converts a record to its encoded email, within the limits for size and recipients. */
 public final class MailConverter implements RecordConverter<Mail> {
     private static final Logger LOG = LoggerFactory.getLogger(MailConverter.class);
 
-    /** The memory of the objects that a mail and its delivery need, without their text. */
+    /** The memory of the objects that an email and its delivery need, without their text. */
     private static final int OVERHEAD = 664;
 
     private final MailRenderer renderer;
@@ -44,7 +44,7 @@ public final class MailConverter implements RecordConverter<Mail> {
         }
         MailContent content = renderer.render(record);
         checkRecipients(content.recipients().size());
-        // A mail that is too large before its encoding is refused without that work.
+        // An email that is too large before its encoding is refused without that work.
         checkSize((long) content.text().orElse("").length()
                 + content.html().orElse("").length()
                 + content.attachments().stream()
@@ -102,7 +102,7 @@ public final class MailConverter implements RecordConverter<Mail> {
                 + mail.recipients().stream().mapToLong(SizeEstimator::ofString).sum();
     }
 
-    /** The heap has a constant attachment once, however many mails wait. */
+    /** The heap has a constant attachment once, however many emails wait. */
     private static long sharedMemoryOf(MailContent content) {
         return content.attachments().stream()
                 .filter(MailContent.Attachment::isShared)

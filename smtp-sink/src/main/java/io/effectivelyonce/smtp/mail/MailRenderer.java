@@ -33,9 +33,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Fills the templates of a mail with the values of a record. */
+/** Fills the templates of an email with the values of a record. */
 public final class MailRenderer {
-    /** An event id that can be a part of a Message-ID as it is. */
+    /** An event ID that can be a part of a Message-ID as it is. */
     private static final Pattern PLAIN_ID = Pattern.compile("[\\w-]{1,64}");
 
     private static final int HASH_BYTES = 12;
@@ -90,7 +90,7 @@ public final class MailRenderer {
     }
 
     /**
-     * Returns what the mail for a record says.
+     * Returns what the email for a record says.
      *
      * @throws RecordException if the record is invalid; the message names the option
      */
@@ -128,8 +128,8 @@ public final class MailRenderer {
     }
 
     /**
-     * The id begins with the event id, for which an operator can search the server's log. The hash keeps the mails of
-     * two consumers apart, because some mailboxes drop a mail whose Message-ID they know.
+     * The ID begins with the event ID, for which an operator can search the server's log. The hash keeps the emails of
+     * two consumers apart, because some mailboxes drop an email whose Message-ID they know.
      */
     private static String messageId(String consumer, String eventId, String domain) {
         try {
@@ -169,7 +169,7 @@ public final class MailRenderer {
         return Optional.of(within(markup.option(), () -> HeaderText.requireUnicode(text)));
     }
 
-    /** Renders a part of the mail, and adds its option to the message if that fails. */
+    /** Renders a part of the email, and adds its option to the message if that fails. */
     static <T> T within(String option, Supplier<T> rendering) {
         try {
             return rendering.get();

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Builds a mail as a {@link MimeMessage}, and has the library write it. The parts are nested as
+ * Builds an email as a {@link MimeMessage}, and has the library write it. The parts are nested as
  * {@code mixed(alternative(text, related(html, images)), files)}, without the levels that would have only one part.
  */
 final class MimeComposer {
@@ -57,7 +57,7 @@ final class MimeComposer {
 
     private MimeComposer() {}
 
-    /** Returns the mail's bytes in chunks. The content of each attachment is a chunk, so that it isn't copied. */
+    /** Returns the email's bytes in chunks. The content of each attachment is a chunk, so that it isn't copied. */
     static List<byte[]> compose(MailContent mail, Instant date) {
         try {
             return new MimeComposer().write(mail, date);

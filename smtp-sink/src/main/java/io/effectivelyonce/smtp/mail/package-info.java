@@ -1,2 +1,2 @@
-/** Converts records to mails. */
+/** Converts records to emails. */
 package io.effectivelyonce.smtp.mail;

@@ -27,7 +27,7 @@ public final class HeaderText {
     private HeaderText() {}
 
     /**
-     * Returns a text that people read, such as a subject or a name, with spaces for its line breaks.
+     * Returns a string that people read, such as a subject or a name, with spaces for its line breaks.
      *
      * @throws RecordException if it has other control characters
      */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The options that make a record too old.
  *
- * @param keyWindow how long the receiver remembers a key; empty if any request may be repeated at any time
+ * @param keyWindow how long the endpoint remembers a key; empty if any request may be repeated at any time
  * @param keyWindowName the words for that time in messages
  * @param maxAge the limit in {@code max.record.age.ms}
  * @param retention how long the delivery table keeps results; empty if it keeps them forever

@@ -45,17 +45,17 @@ public abstract class DeliveryConfig {
     /** The definitions of the sink's options. */
     protected abstract SinkOptions options();
 
-    /** Whether the receiver recognises a repeated request by its idempotency key. */
+    /** Whether the endpoint recognises a repeated request by its idempotency key. */
     public abstract boolean reliesOnKeys();
 
-    /** How long the receiver remembers an idempotency key. */
+    /** How long the endpoint remembers an idempotency key. */
     public abstract Duration keyWindow();
 
     /** How long a request may take from its start to the last byte of the response. */
     public abstract Duration requestTimeout();
 
     /**
-     * Whether an attempt is committed to the delivery table only just before its last step, because the receiver does
+     * Whether an attempt is committed to the delivery table only just before its last step, because the endpoint does
      * nothing with an unfinished request.
      */
     public boolean claimsLate() {
@@ -70,7 +70,7 @@ public abstract class DeliveryConfig {
     /** How long no other task can claim a request. */
     public abstract Duration lease();
 
-    /** The longest pause that the receiver can request. */
+    /** The longest pause that the endpoint can request. */
     public abstract Duration maxRequestedPause();
 
     public abstract AgeLimits ageLimits();
@@ -78,7 +78,7 @@ public abstract class DeliveryConfig {
     /** What the delivery table keeps of the response to a successful request. */
     protected abstract List<String> responseFields();
 
-    /** Adds the options for the age of records to the time for which this sink's receiver remembers a key. */
+    /** Adds the options for the age of records to the time for which this sink's endpoint remembers a key. */
     protected final AgeLimits ageLimits(Optional<Duration> window, String windowName) {
         return new AgeLimits(
                 window,
@@ -136,7 +136,7 @@ public abstract class DeliveryConfig {
         return values.text(DeliveryOptions.CONSUMER);
     }
 
-    /** Empty for a re-drive and for the CLI, which send the events of another connector on purpose. */
+    /** Empty for a redrive and for the CLI, which send the events of another connector on purpose. */
     public Optional<StoredOptions> storedOptions() {
         return expectsOrder()
                 ? Optional.of(new StoredOptions(options()::traits, values.configured()))

@@ -101,7 +101,7 @@ public final class DeliveryOptions {
         }
     }
 
-    /** Adds the options for the event id. */
+    /** Adds the options for the event ID. */
     public static void defineEventId(OptionGroup group) {
         EventIdOptions.define(
                 group,

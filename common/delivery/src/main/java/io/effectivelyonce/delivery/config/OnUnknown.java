@@ -8,6 +8,6 @@ public enum OnUnknown {
     SKIP,
     /** Stop the task at the record. */
     FAIL,
-    /** Ask the receiver whether it has processed the request. */
+    /** Ask the endpoint whether it has processed the request. */
     RECONCILE
 }

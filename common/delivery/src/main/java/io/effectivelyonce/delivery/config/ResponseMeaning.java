@@ -1,14 +1,14 @@
 package io.effectivelyonce.delivery.config;
 
-/** What a response of the receiver means for the request. */
+/** What a response of the endpoint means for the request. */
 public enum ResponseMeaning {
     /** The request was accepted, now or earlier. */
     SUCCESS,
     /** The request wasn't processed; the same request may be accepted later. */
     RETRY,
-    /** The receiver will never accept this request: the record is invalid. */
+    /** The endpoint will never accept this request: the record is invalid. */
     REJECT,
-    /** No request would be accepted, because of the credentials, the address or the receiver. All records wait. */
+    /** No request would be accepted, because of the credentials, the address or the endpoint. All records wait. */
     WAIT,
     /** The request wasn't processed, and only the records with its key have to wait. */
     DELAY,

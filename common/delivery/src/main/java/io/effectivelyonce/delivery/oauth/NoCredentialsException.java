@@ -2,7 +2,7 @@ package io.effectivelyonce.delivery.oauth;
 
 import io.effectivelyonce.core.metrics.WaitCause;
 
-/** There are no credentials at the moment. The message names the option and the remedy, and never contains a secret. */
+/** There are no credentials at the moment. The message names the option and the fix, and never contains a secret. */
 public final class NoCredentialsException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -33,7 +33,7 @@ public final class NoCredentialsException extends Exception {
         return status;
     }
 
-    /** Tells a token server that is unavailable from one that refuses the client. */
+    /** Tells a token server that is unavailable from one that rejects the client. */
     public WaitCause waitCause() {
         return waitCause;
     }

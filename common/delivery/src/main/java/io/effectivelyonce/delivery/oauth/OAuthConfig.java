@@ -10,7 +10,7 @@ import java.util.Map;
  * be replaced while a task runs.
  *
  * @param scope the scope to request; empty for none
- * @param inBody whether the id and secret are sent in the body instead of a header
+ * @param inBody whether the ID and secret are sent in the body instead of a header
  * @param raw whether the header contains them unchanged instead of form-encoded
  * @param headers additional headers of the request
  * @param property the field of the response with the token

@@ -15,10 +15,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Provides the current token. A new one is fetched shortly before the current one expires, which is used meanwhile, and
- * once when the receiver refuses it. There is never more than one request for a token at a time. For one thread, which
+ * once when the endpoint rejects it. There is never more than one request for a token at a time. For one thread, which
  * doesn't wait for the token server.
  *
- * <p>While tokens can't be fetched, or the receiver refuses even new ones, there are pauses between requests to the
+ * <p>While tokens can't be fetched, or the endpoint rejects even new ones, there are pauses between requests to the
  * token server, which double each time. Otherwise each record would cause such a request.
  */
 public final class OAuthTokens {
@@ -35,7 +35,7 @@ public final class OAuthTokens {
     /**
      * A token.
      *
-     * @param life how long it is valid from the time of the request; empty if it is valid until the receiver refuses it
+     * @param life how long it is valid from the time of the request; empty if it is valid until the endpoint rejects it
      */
     record Token(String text, Optional<Duration> life) {
         /** Doesn't show the token. */
@@ -82,7 +82,7 @@ public final class OAuthTokens {
     /**
      * Creates the tokens of a token server without fetching one.
      *
-     * @param secrets has the client's id and secret, and the additional fields of the request
+     * @param secrets has the client's ID and secret, and the additional fields of the request
      * @param sender for the requests to the token server; not closed here
      */
     public static OAuthTokens of(OAuthConfig config, Secrets secrets, AsyncSender sender, LongSupplier nanos) {
@@ -142,7 +142,7 @@ public final class OAuthTokens {
         callbacks.forEach(each -> each.accept(failure));
     }
 
-    /** The latest token, unless the receiver has refused it. It may have expired since {@link #prepare}. */
+    /** The latest token, unless the endpoint has refused it. It may have expired since {@link #prepare}. */
     public Optional<String> current() {
         return token.map(Token::text);
     }
@@ -153,7 +153,7 @@ public final class OAuthTokens {
     }
 
     /**
-     * Handles a token that the receiver refused.
+     * Handles a token that the endpoint refused.
      *
      * @return whether the next call returns a different one
      */

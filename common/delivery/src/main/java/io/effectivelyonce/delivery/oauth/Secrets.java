@@ -48,7 +48,7 @@ public final class Secrets {
         return read.getProperty(option, configured.getOrDefault(option, "")).trim();
     }
 
-    /** Must be called when the receiver refuses the secrets, so that they are read again. */
+    /** Must be called when the endpoint rejects the secrets, so that they are read again. */
     public synchronized void refuse() {
         refresher.refused();
         watched.lookAgain();

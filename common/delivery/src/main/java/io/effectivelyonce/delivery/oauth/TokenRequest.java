@@ -41,7 +41,7 @@ final class TokenRequest implements OAuthTokens.Server {
                     + OAuthOptions.FIELDS + " has a grant_type";
 
     /** The errors of RFC 6749, section 5.2. Other text of a response may contain a secret. */
-    private static final Map<String, String> REMEDIES = Map.of(
+    private static final Map<String, String> FIXES = Map.of(
             "invalid_client", CHECK_CLIENT + ", and " + OAuthOptions.AUTH_MODE,
             "invalid_grant",
                     "if " + OAuthOptions.FIELDS
@@ -105,8 +105,8 @@ final class TokenRequest implements OAuthTokens.Server {
                     + " ssl.keystore.location";
         }
         String error = errorIn(response.body());
-        if (REMEDIES.containsKey(error)) {
-            return " and the error " + error + "; " + REMEDIES.get(error);
+        if (FIXES.containsKey(error)) {
+            return " and the error " + error + "; " + FIXES.get(error);
         }
         return WRONG_ADDRESS.contains(response.status())
                 ? "; check the address"

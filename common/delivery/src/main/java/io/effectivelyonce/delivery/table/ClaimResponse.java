@@ -22,18 +22,18 @@ public sealed interface ClaimResponse {
      *
      * @param age the time since the first such attempt
      * @param body the body that it had
-     * @param sentEvent the id of another event, which the receiver has processed
+     * @param sentEvent the ID of another event, which the endpoint has processed
      */
     record Doubt(Duration age, Optional<byte[]> body, Optional<String> sentEvent) {}
 
     /**
-     * A request with this event id has already been processed.
+     * A request with this event ID has already been processed.
      *
      * @param recordTime the timestamp of the record for which it was sent, if that is stored
      */
     record Sent(Instant at, Optional<Instant> recordTime) implements ClaimResponse {}
 
-    /** The request was rejected, and only a re-drive may send it again. */
+    /** The request was rejected, and only a redrive may send it again. */
     record Rejected() implements ClaimResponse {}
 
     /** Another task has claimed the request. */
@@ -46,9 +46,9 @@ public sealed interface ClaimResponse {
         }
     }
 
-    /** The topic was read by another connector, or with other ids, so the task must stop. */
+    /** The topic was read by another connector, or with other IDs, so the task must stop. */
     record Refused(String message) implements ClaimResponse {}
 
-    /** The database can't store the event id or the body. The message contains no value. */
+    /** The database can't store the event ID or the body. The message contains no value. */
     record Unwritable(String message) implements ClaimResponse {}
 }

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Claims events in PostgreSQL, and finds out why an attempt wasn't granted. The column {@code claim} has the id of the
+ * Claims events in PostgreSQL, and finds out why an attempt wasn't granted. The column {@code claim} has the ID of the
  * row's latest attempt, and the column {@code attempt} its number. {@link DeliveryRow} has the same rules in Java.
  *
  * <p>The table has a row for each consumer and event. A {@linkplain RequestStore claim} is granted unless the row's
@@ -29,7 +29,7 @@ final class ClaimStatement {
 
     /**
      * Since when an earlier attempt may have been processed; null if none was. Here {@code known} is the stored row and
-     * {@code excluded} the new attempt. Their ids are equal if a transaction is repeated.
+     * {@code excluded} the new attempt. Their IDs are equal if a transaction is repeated.
      */
     private static final String IN_DOUBT = """
             CASE WHEN known.claim = excluded.claim THEN known.in_doubt_since
@@ -76,7 +76,7 @@ final class ClaimStatement {
     private static final int BODY_IN_DOUBT = 4;
 
     /**
-     * Any event that the receiver has processed. Asking about it tests the receiver's answers about events in doubt.
+     * Any event that the endpoint has processed. Asking about it tests the endpoint's answers about events in doubt.
      */
     private static final int OTHER_SENT_EVENT = 5;
 
@@ -132,7 +132,7 @@ final class ClaimStatement {
         return work.claimRequests().stream().map(TableWork.ClaimRequest::attempt);
     }
 
-    /** Returns the answers by event id. Events that the statement has not returned are looked up with another query. */
+    /** Returns the answers by event ID. Events that the statement has not returned are looked up with another query. */
     Map<String, ClaimResponse> read(
             PreparedStatement statement, TableWork work, Map<String, ClaimResponse.TooOld> tooOld) throws SQLException {
         Map<String, ClaimResponse> answers = new HashMap<>();
@@ -183,7 +183,7 @@ final class ClaimStatement {
     }
 
     /**
-     * {@code Taken} means that another task has the event, or has changed its row since the claim. The attempt id in
+     * {@code Taken} means that another task has the event, or has changed its row since the claim. The attempt ID in
      * the column {@code claim} may also encode the timestamp of the record that was sent.
      */
     private ClaimResponse whyNotGiven(ResultSet row) throws SQLException {

@@ -48,7 +48,7 @@ public record DeliveryAttempt(
         return recordTime(id);
     }
 
-    /** The same for a stored id. Ids of the table's first format contain none. */
+    /** The same for a stored ID. Ids of the table's first format contain none. */
     static Optional<Instant> recordTime(UUID id) {
         long millis = id.getMostSignificantBits() >>> TIME_SHIFT;
         return id.version() == 7 && millis > 0 ? Optional.of(Instant.ofEpochMilli(millis)) : Optional.empty();

@@ -30,8 +30,8 @@ public abstract class DeliveryTable extends PluginTable {
             "updated_at");
 
     /**
-     * The statement that a message suggests for migrating the ids from an earlier consumer's table. The slots are 1:
-     * the new table, 2: the consumer, 3: the event id, 4: the status, 5: an attempt id, and 6: the earlier table.
+     * The statement that a message suggests for migrating the IDs from an earlier consumer's table. The slots are 1:
+     * the new table, 2: the consumer, 3: the event ID, 4: the status, 5: an attempt ID, and 6: the earlier table.
      *
      * <p>An unknown request is dated before the longest key window, because the earlier consumer has sent it with
      * another key or with none.
@@ -83,7 +83,7 @@ public abstract class DeliveryTable extends PluginTable {
             return Check.first(() -> problem, () -> privilegeProblemOfNewTable(connection, privileges));
         }
         if (missingColumns(connection, COLUMNS).isPresent()) {
-            return problem; // The remedy is another table.
+            return problem; // The fix is another table.
         }
         List<String> problems = new ArrayList<>();
         privilegeProblem(connection, name, privileges.toArray(String[]::new)).ifPresent(problems::add);
@@ -116,7 +116,7 @@ public abstract class DeliveryTable extends PluginTable {
 
     /**
      * Returns the problem if the table lacks some of these columns. It is then probably the table of an earlier
-     * consumer, so the remedy keeps the ids that it has.
+     * consumer, so the fix keeps the IDs that it has.
      */
     Optional<String> missingColumns(Connection connection, List<String> needed) throws SQLException {
         Map<String, String> present = database.columns(connection, name);
@@ -177,7 +177,7 @@ public abstract class DeliveryTable extends PluginTable {
 
     /**
      * Writes the results, then the attempts, and commits. It can be repeated if the connection was lost before the
-     * response: an attempt recognises its row by its id, and a result that was already written stays unchanged.
+     * response: an attempt recognises its row by its ID, and a result that was already written stays unchanged.
      *
      * @param lease how long no other task can claim a request
      * @param tooOld the events that are too old unless they have a row
@@ -187,9 +187,9 @@ public abstract class DeliveryTable extends PluginTable {
             throws SQLException, DatabaseException;
 
     /**
-     * What a transaction has written, by event id.
+     * What a transaction has written, by event ID.
      *
-     * @param results the events whose results were recorded, each with the attempt id that its row had; empty if the
+     * @param results the events whose results were recorded, each with the attempt ID that its row had; empty if the
      *     row was lost
      * @param answers the answers for the events that were to be claimed
      */

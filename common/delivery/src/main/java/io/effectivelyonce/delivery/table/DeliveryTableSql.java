@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Finds rows and reads the values of the delivery table, in the same way for every database. */
 final class DeliveryTableSql {
-    /** The event id, and the columns of a {@link DeliveryRow}. */
+    /** The event ID, and the columns of a {@link DeliveryRow}. */
     static final String COLUMNS = "event_id, status, attempt, claim, lease_until, in_doubt_since, updated_at";
 
     private static final int IDS_IN_A_STATEMENT = 500;

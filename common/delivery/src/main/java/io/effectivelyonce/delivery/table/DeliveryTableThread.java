@@ -144,7 +144,7 @@ public final class DeliveryTableThread implements RequestStore {
     }
 
     /**
-     * Writes the work, and repeats it after a conflict or an outage. If the database refuses a value, the work is
+     * Writes the work, and repeats it after a conflict or an outage. If the database rejects a value, the work is
      * written one by one, so that only the attempt with that value is answered as unwritable.
      */
     private void writeUntilDone(TableWork work) throws InterruptedException {
@@ -188,7 +188,7 @@ public final class DeliveryTableThread implements RequestStore {
             throw new ConnectException(reason);
         }
         waitOrigin = Optional.of(new WaitOrigin(WaitOrigin.Server.DATABASE, failure.sqlState()));
-        // In the task's commit metadata, UNAVAILABLE stands for the receiver, so that the CLI can name the right
+        // In the task's commit metadata, UNAVAILABLE stands for the endpoint, so that the CLI can name the right
         // server.
         waitCause = failure.waitCause() == WaitCause.UNAVAILABLE ? WaitCause.TARGET : failure.waitCause();
         queue.pause(outage.failed(failure.sqlState(), reason));

@@ -77,12 +77,12 @@ public final class DeliveryTableValidator {
                     failure.is(DatabaseError.LoginProblem.WRONG_CREDENTIALS)
                             ? DeliveryOptions.USER
                             : DeliveryOptions.URL,
-                    failure.getMessage() + remedy(failure));
+                    failure.getMessage() + fix(failure));
         }
     }
 
     /** The hint for a server that doesn't respond says that the task keeps trying, which a validation doesn't. */
-    private static String remedy(DatabaseException failure) {
+    private static String fix(DatabaseException failure) {
         String hint = new SqlStateHints(DeliveryOptions.NAMES, Map.of()).of(failure);
         return hint.equals(SqlStateHints.network(DeliveryOptions.NAMES)) ? ServerCheck.REMEDY : "; " + hint;
     }

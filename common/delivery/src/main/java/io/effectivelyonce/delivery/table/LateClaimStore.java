@@ -9,7 +9,7 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 
 /**
- * The store of a sink whose receiver does nothing until the last step of an attempt, as a mail server waits for the
+ * The store of a sink whose endpoint does nothing until the last step of an attempt, as an SMTP server waits for the
  * final dot. {@link #claim} only reads the table, and {@link #confirm} writes the attempt just before that step. So a
  * crash leaves in doubt only the attempts that have got that far. Used only by the delivery thread.
  *
@@ -77,7 +77,7 @@ public final class LateClaimStore implements RequestStore {
     private final Map<UUID, Unfinished> unfinished = new HashMap<>();
 
     /**
-     * The requests whose event id or body the database can't store. Only a write shows that, so {@link #claim} takes
+     * The requests whose event ID or body the database can't store. Only a write shows that, so {@link #claim} takes
      * the answer for their next attempts from here.
      */
     private final Map<Request, ClaimResponse> unwritable = new WeakHashMap<>();

@@ -32,7 +32,7 @@ abstract class LockedRows {
 
     abstract Optional<byte[]> storedRequest(String eventId) throws SQLException;
 
-    /** The id of an event that the receiver has processed. */
+    /** The ID of an event that the endpoint has processed. */
     abstract Optional<String> sentEvent() throws SQLException;
 
     /** Applies the results and then the attempts, as {@link DeliveryTable#write} describes. */

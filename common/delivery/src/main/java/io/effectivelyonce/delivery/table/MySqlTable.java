@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * {@link LockedRows} applies the rules.
  */
 final class MySqlTable extends DeliveryTable {
-    /** The key is binary, because collations treat different ids as equal. Times are in UTC. */
+    /** The key is binary, because collations treat different IDs as equal. Times are in UTC. */
     private static final String DEFINITION = """
             CREATE TABLE IF NOT EXISTS %s (\
             consumer varbinary(1024) NOT NULL, event_id varbinary(1024) NOT NULL, \
@@ -36,7 +36,7 @@ final class MySqlTable extends DeliveryTable {
             "status IN ('sent', 'rejected') AND updated_at < now(6) - INTERVAL %s SECOND - INTERVAL 1 HOUR";
 
     /**
-     * Stores the time before which results were deleted, in a row with a special consumer name and an empty event id.
+     * Stores the time before which results were deleted, in a row with a special consumer name and an empty event ID.
      */
     private static final String MOVE_CUTOFF = """
             INSERT INTO %s (consumer, event_id, status, attempt, claim, lease_until, updated_at)

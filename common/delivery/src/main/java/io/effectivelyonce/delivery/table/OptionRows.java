@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Keeps the {@link StoredOptions} in the delivery table, so that the role needs no further right. The row of a topic
- * has the consumer {@code NAME (options)}, the topic as its event id, and the text as its request. Its status is
+ * has the consumer {@code NAME (options)}, the topic as its event ID, and the text as its request. Its status is
  * {@code not_done}, so that it counts neither as sent nor as in doubt.
  */
 final class OptionRows implements StoredOptions.Store<SQLException> {

@@ -27,7 +27,7 @@ final class PostgresTable extends DeliveryTable {
 
     /**
      * Deletes up to 10,000 expired rows, and then stores the cutoff, the time before which results were deleted, in a
-     * row with an empty event id. The slots are 1: the table, and 2: {@link #EXPIRED}. The parameters are the
+     * row with an empty event ID. The slots are 1: the table, and 2: {@link #EXPIRED}. The parameters are the
      * retention, the consumer twice, and the consumer name of the cutoff's row.
      *
      * <p>It deletes by the key, because a view has no {@code ctid}, and a {@code ctid} is unique only within a
@@ -118,11 +118,11 @@ final class PostgresTable extends DeliveryTable {
             return Optional.empty();
         }
         String usage = "GRANT USAGE ON SCHEMA " + schema.get() + " TO " + database.grantee(connection);
-        String remedy = Catalog.isTrue(connection, IS_IN_SCHEMA, schema.get(), name.simpleName())
+        String fix = Catalog.isTrue(connection, IS_IN_SCHEMA, schema.get(), name.simpleName())
                 ? "run " + usage + "; " + grant(connection)
                 : "the table doesn't exist either. If it was in use, restore it with its rows, and otherwise create it"
                         + " with: " + usage + "; " + creationByHand(connection);
-        return Optional.of("the role lacks USAGE on the schema of " + this + "; " + remedy);
+        return Optional.of("the role lacks USAGE on the schema of " + this + "; " + fix);
     }
 
     /** The catalog shows no key for a view. The server itself rejects a claim if the table behind it lacks the key. */

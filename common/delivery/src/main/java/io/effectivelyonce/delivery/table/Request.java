@@ -4,15 +4,15 @@ import io.effectivelyonce.sink.event.Fingerprint;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** What the queue and the delivery table need to know of the request or mail for a record. */
+/** What the queue and the delivery table need to know of the request or email for a record. */
 public interface Request {
-    /** Returns the id under which the delivery table records the request; empty if the sink needs no ids. */
+    /** Returns the ID under which the delivery table records the request; empty if the sink needs no IDs. */
     String eventId();
 
     /** Returns the bytes that the delivery table keeps while the request has no result. They are not a copy. */
     byte[] body();
 
-    /** Returns a hash of what the receiver gets, by which two events with one id are told apart. */
+    /** Returns a hash of what the endpoint gets, by which two events with one ID are told apart. */
     default long fingerprint() {
         return Fingerprint.of(body());
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum RequestStatus {
     /** A task may be sending it until the lease ends; after that, its outcome is unknown. */
     SENDING,
-    /** The receiver has processed it. */
+    /** The endpoint has processed it. */
     SENT,
     /** It wasn't processed, and waits to be sent. */
     NOT_DONE,

@@ -18,7 +18,7 @@ final class ResultStatement {
 
     /**
      * The slots are the table, and three fragments that write the column {@code response}. The last two parameters both
-     * have the ids of the attempts that have sent nothing. Only a row that had to be inserted, because its attempt was
+     * have the IDs of the attempts that have sent nothing. Only a row that had to be inserted, because its attempt was
      * lost or never written, has the attempt number 0.
      */
     private static final String SQL = """

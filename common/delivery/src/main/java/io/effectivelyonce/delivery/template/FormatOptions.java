@@ -117,7 +117,7 @@ public final class FormatOptions {
                 each -> Objects.toString(each.orDefault(SelectedValue.missing()).value(), ""));
     }
 
-    /** Returns the record's locale, or empty if it is unknown. A mail in another language is better than none. */
+    /** Returns the record's locale, or empty if it is unknown. An email in another language is better than none. */
     public Optional<Locale> locale(SinkRecord record, ValueWriter values) {
         if (locale.isLiteral()) {
             return fallbackLocale;

@@ -83,7 +83,7 @@ final class FormatSection implements Mustache.Lambda {
 
     /**
      * Whether blank content gives an empty text instead of an error, which it does if all tags in it are optional.
-     * Cents outside of any other formatting section are the exception, because a mail would otherwise go out without
+     * Cents outside of any other formatting section are the exception, because an email would otherwise go out without
      * its amount.
      */
     private boolean mayBeEmpty() {

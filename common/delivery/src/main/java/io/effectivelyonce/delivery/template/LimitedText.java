@@ -23,7 +23,7 @@ public final class LimitedText extends Writer {
     private final long maxBytes;
     private long length;
 
-    /** Java needs at least two bytes for each character to encode a text that isn't all ASCII. */
+    /** Java needs at least two bytes for each character to encode a string that isn't all ASCII. */
     private int bytesPerCharacter = 1;
 
     private LimitedText(StringBuilder text, long maxKept, long maxBytes) {
@@ -47,7 +47,7 @@ public final class LimitedText extends Writer {
     }
 
     /**
-     * Checks the size of a text that is built in another way.
+     * Checks the size of a string that is built in another way.
      *
      * @throws RecordException if it exceeds the limit
      */

@@ -4,7 +4,7 @@ import com.samskivert.mustache.Mustache;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Refuses what would otherwise fail with the first record, or reach the reader unfilled. */
+/** Rejects what would otherwise fail with the first record, or reach the reader unfilled. */
 final class MustacheValidator implements Mustache.Visitor {
     private static final int MAX_DEPTH = 500;
     private static final Pattern SECTION_TAG = Pattern.compile("\\{\\{\\s*+[#^$/]");

@@ -14,7 +14,7 @@ public final class TemplateEncoding {
         return template.startsWith(BYTE_ORDER_MARK) ? template.substring(1) : template;
     }
 
-    /** Refuses the options whose text is garbled. The message quotes nothing, because the text may be a secret. */
+    /** Rejects the options whose text is garbled. The message quotes nothing, because the text may be a secret. */
     public static void check(List<String> options, OptionValues values, OptionRules rules) {
         for (String option : options) {
             String text = values.text(option);

@@ -35,7 +35,7 @@ final class TemplateTimes {
     /** Such a number can count days or seconds, or be a date such as 20261130. */
     private static final Pattern SHORT_INTEGER = Pattern.compile("-?\\d{1,9}");
 
-    /** A text that {@link #read} refuses. */
+    /** A text that {@link #read} rejects. */
     private static final String NOT_A_TIME = "[]";
 
     private static final int LAST_YEAR = 9999;
@@ -44,7 +44,7 @@ final class TemplateTimes {
 
     /**
      * Returns the text for a list in which Jackson has written a LocalDate or a LocalDateTime. Seconds are left out,
-     * because no format shows them. Any other list gives a text that {@link #read} refuses.
+     * because no format shows them. Any other list gives a string that {@link #read} rejects.
      */
     static String textOf(List<?> parts) {
         if (!parts.stream().allMatch(part -> part instanceof Long || part instanceof Integer)) {

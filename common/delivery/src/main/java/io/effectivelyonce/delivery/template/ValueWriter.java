@@ -162,8 +162,8 @@ public final class ValueWriter {
     }
 
     /**
-     * Returns the value in the record. A field {@code event.id} of the value comes before the event id, because a short
-     * name means a field, and an envelope often has an object {@code event} with an id.
+     * Returns the value in the record. A field {@code event.id} of the value comes before the event ID, because a short
+     * name means a field, and an envelope often has an object {@code event} with an ID.
      */
     private SelectedValue read(Placeholder placeholder, SinkRecord record) {
         SelectedValue found = placeholder.select(record);

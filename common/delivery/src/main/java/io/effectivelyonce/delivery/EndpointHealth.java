@@ -11,12 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when all requests wait: if the receiver is too busy or requests a pause, or after several records in a row
+ * Decides when all requests wait: if the endpoint is too busy or requests a pause, or after several records in a row
  * have failed. In the last two cases single requests are then sent until one succeeds. Used only by the delivery
  * thread; all times are on the clock of {@link System#nanoTime()}.
  */
-final class ReceiverHealth {
-    private static final Logger LOG = LoggerFactory.getLogger(ReceiverHealth.class);
+final class EndpointHealth {
+    private static final Logger LOG = LoggerFactory.getLogger(EndpointHealth.class);
 
     /** How many different records in a row have to fail before all others wait too, and none is rejected. */
     private static final int FAILED_RECORDS_FOR_OUTAGE = 5;
@@ -46,11 +46,11 @@ final class ReceiverHealth {
     private long lastSuccess;
 
     /**
-     * @param maxRequested the longest pause that the receiver can request
+     * @param maxRequested the longest pause that the endpoint can request
      * @param waitsOutOutages false if records are rejected after some attempts in any case, so that all of them wait
-     *     only at the receiver's request
+     *     only at the endpoint's request
      */
-    ReceiverHealth(
+    EndpointHealth(
             Backoff pauses,
             Duration maxRequested,
             boolean waitsOutOutages,
@@ -79,7 +79,7 @@ final class ReceiverHealth {
     }
 
     /**
-     * Whether the last different records have all failed, so that the receiver or the configuration is suspected
+     * Whether the last different records have all failed, so that the endpoint or the configuration is suspected
      * instead of them.
      */
     boolean allFail() {
@@ -99,7 +99,7 @@ final class ReceiverHealth {
     /**
      * An attempt has succeeded.
      *
-     * @param requested the time until the receiver's rate limit allows more
+     * @param requested the time until the endpoint's rate limit allows more
      */
     void succeeded(Optional<Duration> requested, long sent, long now) {
         lastSuccess = sent - lastSuccess > 0 ? sent : lastSuccess;
@@ -178,7 +178,7 @@ final class ReceiverHealth {
     /**
      * Makes all requests wait.
      *
-     * @param requested the pause that the receiver has requested, if any
+     * @param requested the pause that the endpoint has requested, if any
      * @param sent when the request that caused this was sent. If that was before the last pause, the request says
      *     nothing new
      */

@@ -9,14 +9,14 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReceiverHealthTest {
+class EndpointHealthTest {
     private static final Duration OWN = Duration.ofSeconds(1);
 
     /** Up to a tenth longer, so that tasks that were refused together don't come back together. */
     @ParameterizedTest
     @CsvSource({"10, 10", "59, 59", "3600, 60"})
     void aPauseIsAsLongAsTheReceiverAsksUpToALimit(int requested, int kept) {
-        ReceiverHealth health = new ReceiverHealth(
+        EndpointHealth health = new EndpointHealth(
                 new Backoff(OWN, OWN),
                 Duration.ofMinutes(1),
                 true,

@@ -21,15 +21,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Connects to the receiver without sending a request, fetches a token if one is needed, and checks the delivery table.
+ * Connects to the endpoint without sending a request, fetches a token if one is needed, and checks the delivery table.
  */
-final class ReceiverValidator {
+final class EndpointValidator {
 
     private final AcceptedOptions accepted;
     private final HttpSinkConfig config;
     private final Duration stepTimeout;
 
-    ReceiverValidator(AcceptedOptions accepted, Duration stepTimeout) {
+    EndpointValidator(AcceptedOptions accepted, Duration stepTimeout) {
         this.accepted = accepted;
         this.config = new HttpSinkConfig(accepted);
         this.stepTimeout = stepTimeout;
@@ -41,13 +41,13 @@ final class ReceiverValidator {
     }
 
     private Map<String, String> check() throws InterruptedException, ExecutionException {
-        Map<String, String> problems = new TreeMap<>(checkReceiver());
+        Map<String, String> problems = new TreeMap<>(checkEndpoint());
         problems.putAll(DeliveryTableValidator.independentProblems(
                 config, accepted, "idempotent-http-sink-validate", stepTimeout));
         return problems;
     }
 
-    private Map<String, String> checkReceiver() throws InterruptedException, ExecutionException {
+    private Map<String, String> checkEndpoint() throws InterruptedException, ExecutionException {
         if (!accepted.areValid("http.", "https.", "ssl.", "proxy.")) {
             return Map.of();
         }

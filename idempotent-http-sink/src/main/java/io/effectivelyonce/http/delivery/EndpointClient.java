@@ -25,18 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes HTTP requests to the receiver, with the credentials. Used only by the delivery thread, on which the callbacks
+ * Makes HTTP requests to the endpoint, with the credentials. Used only by the delivery thread, on which the callbacks
  * also run.
  */
-final class ReceiverClient {
-    private static final Logger LOG = LoggerFactory.getLogger(ReceiverClient.class);
+final class EndpointClient {
+    private static final Logger LOG = LoggerFactory.getLogger(EndpointClient.class);
 
     /** How much of a response body is read. It is never logged. */
     static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
     /**
-     * If a receiver closes an idle connection just when a request is sent, the outcome is unknown. So a request that
-     * can't be repeated uses no connection that was idle for longer than this. Receivers wait longer; Gunicorn, for
+     * If an endpoint closes an idle connection just when a request is sent, the outcome is unknown. So a request that
+     * can't be repeated uses no connection that was idle for longer than this. Endpoints wait longer; Gunicorn, for
      * instance, for two seconds.
      */
     private static final Duration MAX_IDLE = Duration.ofSeconds(1);
@@ -53,10 +53,10 @@ final class ReceiverClient {
     private final ConfiguredCredentials credentials;
     private final Executor thread;
 
-    /** The headers by which a receiver may recognise an event, so that a question must not repeat them. */
+    /** The headers by which an endpoint may recognise an event, so that a question must not repeat them. */
     private final Set<String> idHeaders;
 
-    ReceiverClient(AsyncSender sender, ConfiguredCredentials credentials, Executor thread, Set<String> idHeaders) {
+    EndpointClient(AsyncSender sender, ConfiguredCredentials credentials, Executor thread, Set<String> idHeaders) {
         this.sender = sender;
         this.credentials = credentials;
         this.thread = thread;
@@ -75,7 +75,7 @@ final class ReceiverClient {
                 missing -> missing.map(AttemptResult::withoutCredentials).ifPresentOrElse(failed, ready));
     }
 
-    /** Whether there are credentials: the receiver may have refused the token since {@link #prepare}. */
+    /** Whether there are credentials: the endpoint may have refused the token since {@link #prepare}. */
     boolean isReady() {
         return credentials.areReady();
     }

@@ -7,12 +7,12 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
-/** Options for connections to the receiver. */
-public final class ReceiverOptions {
+/** Options for connections to the endpoint. */
+public final class EndpointOptions {
     static final String CONNECT_TIMEOUT = "http.connect.timeout.ms";
     static final String REQUEST_TIMEOUT = "http.request.timeout.ms";
 
-    private ReceiverOptions() {}
+    private EndpointOptions() {}
 
     static void define(OptionGroup group) {
         group.add(
