@@ -34,7 +34,7 @@ class SmtpSinkConnectorTest {
                 "response.rules;success:550;response.rules;was not sent",
                 "record.max.attempts;0;record.max.attempts;at least 1",
                 "mail.smtp.auth;true;mail.smtp.auth;smtp.security",
-                "smtp.ehlo.name;my host;smtp.ehlo.name;host's name",
+                "smtp.ehlo.name;my host;smtp.ehlo.name;host name",
                 "mail.bounce.address;a@example.com, b@example.com;mail.bounce.address;one address",
                 "template.locale;German;template.locale;such as de-CH",
                 "template.text.de;{{#format.date}}{{at}}{{/format.date}};template.timezone;is required",
