@@ -41,6 +41,9 @@ public final class DecisionTopic implements AutoCloseable {
     private final String topic;
     private KafkaProducer<byte[], byte[]> producer;
 
+    /** Kept with the producer, because finding the credentials again would call the config providers. */
+    private KafkaAdmin admin;
+
     public DecisionTopic(Sink sink) {
         this.sink = sink;
         this.topic = ofQueue(sink).orElseGet(() -> withoutQueue(sink.name()));
@@ -144,8 +147,10 @@ public final class DecisionTopic implements AutoCloseable {
      */
     public void prepare() {
         if (producer == null) {
-            admin().createCompacted(topic);
-            Map<String, Object> settings = new HashMap<>(login().properties());
+            ClientSettings login = sink.cluster().logins().producer(sink.connector());
+            admin = sink.cluster().admin(login);
+            admin.createCompacted(topic);
+            Map<String, Object> settings = new HashMap<>(login.properties());
             settings.put("linger.ms", 0);
             settings.put("max.request.size", 2 * ConfigFiles.MAX_BYTES);
             producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
@@ -154,31 +159,24 @@ public final class DecisionTopic implements AutoCloseable {
 
     /** Returns once Kafka has acknowledged all of the decisions. */
     public void write(List<Decision> decisions) {
-        send(decisions.stream().map(decision -> DecisionFormat.record(topic, sink.name(), decision)));
+        send(decisions.stream()
+                .map(decision -> DecisionFormat.record(topic, sink.name(), decision))
+                .toList());
     }
 
     /** Removes a decision that could not be carried out. */
     public void withdraw(Decision decision) {
-        send(Stream.of(new ProducerRecord<>(topic, decision.key().getBytes(UTF_8), null)));
+        send(List.of(new ProducerRecord<>(topic, decision.key().getBytes(UTF_8), null)));
     }
 
-    private void send(Stream<ProducerRecord<byte[], byte[]>> records) {
+    private void send(List<ProducerRecord<byte[], byte[]>> records) {
         prepare();
         String grant = "Write on topic " + topic;
-        KafkaAdmin admin = admin();
         try {
-            records.map(producer::send).toList().forEach(sent -> admin.result(sent, grant));
+            records.stream().map(producer::send).toList().forEach(sent -> admin.result(sent, grant));
         } catch (KafkaException e) {
             throw admin.explain(e, grant);
         }
-    }
-
-    private ClientSettings login() {
-        return sink.cluster().logins().producer(sink.connector());
-    }
-
-    private KafkaAdmin admin() {
-        return sink.cluster().admin(login());
     }
 
     @Override

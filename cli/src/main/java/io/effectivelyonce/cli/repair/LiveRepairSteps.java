@@ -16,6 +16,7 @@ import io.effectivelyonce.sink.inspect.HeldRecords;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,10 +29,17 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     private static final Duration PER_RECORD = Duration.ofMinutes(1);
+    private static final int MAX_RELEASED_ROWS = 100;
 
     private final Sink sink;
     private final Report report;
     private final DecisionTopic topic;
+
+    /** The decisions that are yet to be sent. A finished write waits here for the next record's decision. */
+    private final List<Decision> unsent = new ArrayList<>();
+
+    /** The rows of written records, which their claims have released already. They are removed in batches. */
+    private final List<HeldRecord> releasedRows = new ArrayList<>();
 
     /** Null until {@link #startTask}, which must precede {@link #write}. */
     private DetachedTask task;
@@ -77,8 +85,36 @@ final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     @Override
     public void store(List<Decision> decisions) {
+        unsent.addAll(decisions);
+        sendDecisions();
+    }
+
+    private void sendDecisions() {
+        List<Decision> decisions = List.copyOf(unsent);
+        unsent.clear();
         if (!decisions.isEmpty()) {
             onTopic(() -> topic.write(decisions));
+        }
+    }
+
+    /** Each write is preceded by {@link #store}, so a kill still leaves at most one written record unfinished. */
+    @Override
+    public void finish(Decision finished, RecordEvidence record) {
+        unsent.add(finished);
+        record.hold()
+                .filter(row -> row.eventId().isPresent() && row.eventId().equals(record.id()))
+                .ifPresentOrElse(releasedRows::add, () -> release(record));
+        if (releasedRows.size() >= MAX_RELEASED_ROWS) {
+            flush();
+        }
+    }
+
+    /** Makes the changes that {@link #finish} has postponed. */
+    void flush() {
+        sendDecisions();
+        if (!releasedRows.isEmpty()) {
+            onHolds(holds -> holds.removeApplied(releasedRows));
+            releasedRows.clear();
         }
     }
 
@@ -157,6 +193,7 @@ final class LiveRepairSteps implements RepairSteps, AutoCloseable {
     }
 
     private void onHolds(Consumer<HeldRecords> change) {
+        sendDecisions();
         if (!isRehearsal) {
             sink.inspector().heldRecords().ifPresent(change);
         }
@@ -171,9 +208,12 @@ final class LiveRepairSteps implements RepairSteps, AutoCloseable {
         return Instant.now();
     }
 
+    /** After a failure, released rows may be left. They block nothing, and the tasks remove them. */
     @Override
     public void close() {
         try (topic) {
+            sendDecisions();
+        } finally {
             closeTask();
         }
     }

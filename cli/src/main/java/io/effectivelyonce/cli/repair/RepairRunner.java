@@ -139,6 +139,7 @@ public final class RepairRunner {
         } else {
             throw new IllegalStateException("unknown step " + step.getClass());
         }
+        changes.flush();
     }
 
     private void dismiss(OpenRecords records) {

@@ -31,5 +31,14 @@ public interface RepairSteps {
     /** Makes sure that a record whose dead letter is closed holds no key, neither now nor after a replay. */
     void release(RecordEvidence record);
 
+    /**
+     * Stores the finished decision about an applied record, and releases the record. An implementation may postpone
+     * both, but must store the decision before it makes any other change.
+     */
+    default void finish(Decision finished, RecordEvidence record) {
+        store(List.of(finished));
+        release(record);
+    }
+
     Instant now();
 }

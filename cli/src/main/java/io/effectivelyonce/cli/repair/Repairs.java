@@ -60,16 +60,17 @@ public record Repairs(RepairSteps steps, Decision.Author author) {
         }
         store(decision);
         DetachedTask.Result result = steps.write(record.recordToWrite(), deadline);
-        if (succeeded(result)) {
+        if (result.outcome() == Outcome.APPLIED) {
+            steps.finish(decision.done(), record);
+        } else if (succeeded(result)) {
             store(decision.done());
+            steps.release(record);
         } else if (result.outcome() == Outcome.FILTERED) {
             steps.withdraw(decision);
+            steps.release(record);
         } else if (!RecordException.saysProbablyDelivered(result.reason())) {
             // A write that may have been delivered stays unfinished instead, because its result is unknown.
             store(decision.rejected(DeadLetter.reasonIn(result.reason())));
-        }
-        if (result.outcome() != Outcome.REJECTED) {
-            steps.release(record);
         }
         return result;
     }

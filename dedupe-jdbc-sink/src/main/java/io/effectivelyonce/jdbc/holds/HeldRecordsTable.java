@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.holds;
 import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.PluginTable;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
@@ -139,6 +140,10 @@ public final class HeldRecordsTable extends PluginTable {
         return exists(connection)
                 && database.isGranted(connection, name, "SELECT")
                 && layoutProblem(connection).isEmpty();
+    }
+
+    boolean isDeadlock(SQLException error) {
+        return database.errorOf(error).cause() == FailureCause.DEADLOCK;
     }
 
     HeldRows rows(Connection connection) {

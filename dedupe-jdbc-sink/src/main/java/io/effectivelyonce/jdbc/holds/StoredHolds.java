@@ -2,17 +2,20 @@ package io.effectivelyonce.jdbc.holds;
 
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.jdbc.holds.HeldRow.State;
+import io.effectivelyonce.jdbc.holds.HeldRows.Lookup;
 import io.effectivelyonce.sink.inspect.HeldKey;
 import io.effectivelyonce.sink.inspect.HeldRecord;
 import io.effectivelyonce.sink.inspect.HeldRecords;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Lets the CLI read and release the held records of one consumer. */
@@ -65,9 +68,12 @@ public final class StoredHolds implements HeldRecords {
 
     @Override
     public void close(HeldRecord record) {
-        change(record.key(), record.partition(), record.offset(), (rows, key) -> {
-            close(rows, key.at(record.partition(), record.offset()));
-        });
+        change(rows -> close(rows, rowsOf(List.of(record), rows)));
+    }
+
+    @Override
+    public void removeApplied(List<HeldRecord> records) {
+        change(rows -> rows.delete(rows.released(rowsOf(records, rows))));
     }
 
     @Override
@@ -76,7 +82,9 @@ public final class StoredHolds implements HeldRecords {
         long offset = record.originalKafkaOffset();
         Optional<String> id = eventIds.apply(record);
         HeldKey.of(record)
-                .ifPresent(heldKey -> change(heldKey, partition, offset, (rows, key) -> {
+                .ifPresent(heldKey -> change(rows -> {
+                    Lookup lookup = new Lookup(heldKey, 0, offset, offset);
+                    KeyRows key = new KeyRows(lookup, rows.find(List.of(lookup)));
                     List<HeldRow> own = key.at(partition, offset);
                     if (own.isEmpty() && rows.claimed(id.stream().toList()).isEmpty()) {
                         rows.insert(List.of(key.add(partition, offset, id, State.CLOSED, System.currentTimeMillis())));
@@ -98,23 +106,46 @@ public final class StoredHolds implements HeldRecords {
 
     @Override
     public void markRejected(HeldRecord record) {
-        change(record.key(), record.partition(), record.offset(), (rows, key) -> {
-            for (HeldRow row : key.at(record.partition(), record.offset())) {
+        change(rows -> {
+            for (HeldRow row : rowsOf(List.of(record), rows)) {
                 rows.setState(row, State.REJECTED);
             }
         });
     }
 
-    private interface Change {
-        void make(HeldRows rows, KeyRows key) throws SQLException;
+    /** Reads the current rows of these records, with one lookup for each key. */
+    private static List<HeldRow> rowsOf(List<HeldRecord> records, HeldRows rows) throws SQLException {
+        record Place(HeldKey key, int partition, long offset) {}
+        Set<Place> places = records.stream()
+                .map(record -> new Place(record.key(), record.partition(), record.offset()))
+                .collect(Collectors.toSet());
+        List<Lookup> lookups = new ArrayList<>();
+        places.stream()
+                .collect(Collectors.groupingBy(Place::key, Collectors.summarizingLong(Place::offset)))
+                .forEach((key, offsets) -> lookups.add(new Lookup(key, 0, offsets.getMin(), offsets.getMax())));
+        return rows.find(lookups).stream()
+                .distinct()
+                .filter(row -> places.contains(new Place(row.key(), row.partition(), row.offset())))
+                .toList();
     }
 
-    private void change(HeldKey key, int partition, long offset, Change change) {
-        database.run("changing the " + table + " for " + key.topic() + ":" + partition + ":" + offset, connection -> {
+    /** A change must be idempotent. */
+    private interface Change {
+        void make(HeldRows rows) throws SQLException;
+    }
+
+    /** A task also deletes released rows, and may lock them in another order. So a deadlock is retried once. */
+    private void change(Change change) {
+        database.run("changing the " + table, connection -> {
             if (isReadable(connection)) {
-                HeldRows rows = table.rows(connection);
-                HeldRows.Lookup lookup = new HeldRows.Lookup(key, 0, offset, offset);
-                change.make(rows, new KeyRows(lookup, rows.find(List.of(lookup))));
+                try {
+                    change.make(table.rows(connection));
+                } catch (SQLException e) {
+                    if (!table.isDeadlock(e)) {
+                        throw e;
+                    }
+                    change.make(table.rows(connection));
+                }
             }
             return null;
         });

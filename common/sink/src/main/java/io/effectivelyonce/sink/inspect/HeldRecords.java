@@ -12,13 +12,19 @@ public interface HeldRecords {
     List<HeldRecord> open();
 
     /**
-     * Releases a record that has been applied, was corrected, dismissed or filtered. It then blocks nothing, even in a
-     * replay, and even if it has left no claim.
+     * Releases a record that was applied, corrected, dismissed or filtered. It then blocks nothing, even in a replay,
+     * and even if it has left no claim.
      */
     void close(HeldRecord record);
 
     /** Does the same for a record that may have no row, such as a dead letter from before the option was set. */
     void close(SinkRecord record);
+
+    /**
+     * Removes the rows of applied records. A row without a claim stays and still blocks its key, because a failover may
+     * have lost the write.
+     */
+    void removeApplied(List<HeldRecord> records);
 
     /** Makes a waiting record the blocking record of its key, because it was tried and rejected. */
     void markRejected(HeldRecord record);

@@ -1,13 +1,18 @@
 package io.effectivelyonce.jdbc.integration.connections;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
+import static io.effectivelyonce.sink.testing.SinkRecords.keyed;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.jdbc.JdbcInspector;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.proxy.RecordingProxy;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.HeldRecord;
+import io.effectivelyonce.sink.inspect.HeldRecords;
+import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.util.List;
@@ -147,6 +152,70 @@ class WireProtocolIT {
                         .hasSize(1);
             }
         }
+    }
+
+    @Test
+    void blocksAKeyWithFewMessages() throws IOException {
+        int keys = 50;
+        List<SinkRecord> invalid = invalidPayments(keys + 1);
+        try (RecordingProxy wire = new RecordingProxy(postgres.server().port());
+                SinkTaskHarness task = keepingOrder()
+                        .set("connection.url", "jdbc:postgresql://127.0.0.1:" + wire.port() + "/" + postgres.name())
+                        .start()) {
+            task.write(invalid.get(0));
+            int before = wire.sent().size();
+            task.write(invalid.subList(1, keys + 1));
+
+            assertThat(task.deadLetters()).hasSize(keys + 1);
+            List<String> sent = wire.sent();
+            // The margin of one message per key is for the transactions that only store offsets.
+            assertThat((sent.size() - before) / keys).isLessThanOrEqualTo(14);
+        }
+    }
+
+    @Test
+    void repeatsTheRemovalOfReleasedRowsAfterADeadlock() {
+        try (SinkTaskHarness task = keepingOrder().start()) {
+            task.write(invalidPayments(2));
+        }
+        try (SinkInspector<?> inspector =
+                new JdbcInspector.Provider().inspect(keepingOrder().config())) {
+            HeldRecords holds = inspector.heldRecords().orElseThrow();
+            List<HeldRecord> blocking = holds.open();
+            postgres.run("""
+                INSERT INTO processed_events (consumer, event_id) SELECT consumer, event_id::uuid FROM held_records;
+                CREATE SEQUENCE deletes;
+                CREATE FUNCTION deadlock() RETURNS trigger LANGUAGE plpgsql AS
+                    'BEGIN IF nextval(''deletes'') = 2 THEN RAISE deadlock_detected; END IF; RETURN OLD; END';
+                CREATE TRIGGER deadlock BEFORE DELETE ON held_records FOR EACH ROW EXECUTE FUNCTION deadlock()""");
+            holds.removeApplied(blocking);
+        }
+        assertThat(postgres.count("held_records")).isZero();
+    }
+
+    @Test
+    void keepsKeyBlockedIfFailoverHasLostRedrivenRecord() {
+        try (SinkTaskHarness task = keepingOrder().start()) {
+            task.write(invalidPayments(2));
+        }
+        try (SinkInspector<?> inspector =
+                new JdbcInspector.Provider().inspect(keepingOrder().config())) {
+            HeldRecords holds = inspector.heldRecords().orElseThrow();
+            holds.removeApplied(holds.open());
+
+            assertThat(holds.open()).hasSize(2);
+        }
+    }
+
+    private static JdbcSinkProperties keepingOrder() {
+        return JdbcSinkProperties.payments(postgres).set("preserve.key.order", "true");
+    }
+
+    /** Each payment has its own key, and violates the table's check. */
+    private static List<SinkRecord> invalidPayments(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(n -> keyed("account-" + n, payment(n, id(n), 5_000)))
+                .toList();
     }
 
     /** Returns the messages from the next claim to its commit. */

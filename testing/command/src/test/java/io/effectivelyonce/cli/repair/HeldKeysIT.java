@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.proxy.RecordingProxy;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -87,6 +89,30 @@ class HeldKeysIT extends AbstractWalletsIT {
             }
         }
         stack.producer.flush();
+    }
+
+    @Test
+    void removesRowsOfRedrivenRecordsInBatches() throws Exception {
+        int records = 120;
+        try (RecordingProxy wire = new RecordingProxy(stack.servers.postgres().port())) {
+            set("connection.url=jdbc:postgresql://127.0.0.1:" + wire.port() + "/command?prepareThreshold=0");
+            bookAll(
+                    "ann",
+                    IntStream.range(0, records).map(n -> n == 0 ? BAD : 1).toArray());
+            deploy();
+            awaitOffset(records);
+            connect().stop(name);
+            acceptAllAmounts();
+            int before = wire.sent().size();
+
+            run("dead-letters redrive NAME --all --execute").exits(0).prints(records + " of " + records);
+
+            assertThat(wire.sent().stream().skip(before))
+                    .filteredOn(message -> message.contains("DELETE FROM \"held_records\""))
+                    .hasSize(2);
+            assertThat(heldRows()).isZero();
+            run("decisions NAME --json").prints("redriven").hides("\"interrupted\":true");
+        }
     }
 
     @Test
