@@ -261,7 +261,7 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
             assertThat(task.deadLetters()).hasSize(1);
         }
         writeInCli(wallets(), TaskPurpose.REPAIR, paid(0, 1, 10));
-        withHolds(holds -> holds.close(holds.open()));
+        withHolds(holds -> holds.open().forEach(holds::close));
 
         try (SinkTaskHarness task = wallets().start(cluster.append(paid(1, 1, 20)), 0)) {
             task.awaitOutcomes();
