@@ -19,7 +19,7 @@ final class RefusedMistakes {
             RefusedMistakes::acceptingPlaceholders);
 
     static final ChangedDefault REDRIVE = new ChangedDefault(
-            connector -> isRefused(connector, "the transform sees the queue's name"),
+            connector -> isRefused(connector, "the transform sees the DLQ's name"),
             "a connector that redrives dead letters fails if it renames topics and its IDs contain the topic. Delete it,"
                     + " and use dead-letters redrive",
             connector -> Map.of());

@@ -69,6 +69,7 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
     public void checkRedrive(Map<String, String> config, OptionRules rules) {
         boolean hasTopicInIds = validation == Validation.REFUSES && scope.equals(OffsetScope.sameName());
         if (hasTopicInIds && new TransformedTopicNames(config).renamesByTopic()) {
+            // preview --upgrade finds this problem by the words "the transform sees the DLQ's name".
             rules.refuse(
                     RedriveOptions.REDRIVE,
                     "can't be combined with a transform that renames topics, because " + option
