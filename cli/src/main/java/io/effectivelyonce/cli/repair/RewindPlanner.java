@@ -122,7 +122,7 @@ public final class RewindPlanner {
                 .map(range -> Section.warning("the database has only reached "
                         + new RecordPosition(range.partition(), stored.get(range.partition()))
                         + ", and the replay begins at offset " + range.from() + ". If the database was restored,"
-                        + " choose an earlier --from. Otherwise the records in between stay lost"))
+                        + " choose an earlier --from, or the records in between stay lost"))
                 .toList();
     }
 

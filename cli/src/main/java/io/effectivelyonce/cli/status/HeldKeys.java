@@ -28,8 +28,9 @@ final class HeldKeys {
         long retention = sink.settings().number(RETENTION);
         String expiry = retention < 0
                 ? ""
-                : ". A waiting record leaves the deduplication window " + Notice.roughly(Duration.ofMillis(retention))
-                        + " after its event (" + RETENTION + "), so repair it before then";
+                : ". A blocking or waiting record leaves the deduplication window "
+                        + Notice.roughly(Duration.ofMillis(retention)) + " after its event (" + RETENTION
+                        + "), so repair it before then";
         return "blocked keys: " + keys + ", with " + holds.all().size() + " records. The oldest block began "
                 + Notice.roughly(Duration.between(oldest.heldAt(), Instant.now())) + " ago at "
                 + Holds.positionOf(oldest) + ", with " + (holds.of(oldest.key()).size() - 1) + " behind it" + expiry

@@ -91,7 +91,7 @@ public final class SourceOptions extends ConnectorOptions {
                 new ConfigDef.NonEmptyString(),
                 Importance.HIGH,
                 "The column that determines the publishing order, preferably filled by a sequence. No"
-                        + " column can lose rows, but a timestamp may put an aggregate's events out of order.");
+                        + " row is lost with any column, but a timestamp may put an aggregate's events out of order.");
         group.add(
                 PUBLISHED,
                 ConfigDef.Type.STRING,

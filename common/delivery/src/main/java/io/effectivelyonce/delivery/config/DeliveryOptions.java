@@ -65,7 +65,7 @@ public final class DeliveryOptions {
                         CONSUMER,
                         Importance.HIGH,
                         "The consumer name under which the delivery table stores events. Each event is sent once"
-                                + " per name, so changing the name can send events again.")
+                                + " per name, so never change it: a new name can send events again.")
                 .add(
                         URL,
                         ConfigDef.Type.STRING,
