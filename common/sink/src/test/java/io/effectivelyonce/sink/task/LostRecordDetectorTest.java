@@ -93,7 +93,7 @@ class LostRecordDetectorTest {
     void aReplayFromOffsetZeroHasLostNothing() {
         commit(0);
 
-        assertThat(LogCapture.during(() -> deliver(100, 299, 100))).doesNotContain("no effect");
+        assertThat(LogCapture.during(() -> deliver(100, 299, 100))).doesNotContain("Kafka removed");
         assertThat(lost.gaps(PARTITION)).isEmpty();
         assertThat(count()).isZero();
     }

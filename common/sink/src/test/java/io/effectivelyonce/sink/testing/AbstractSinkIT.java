@@ -387,7 +387,7 @@ public abstract class AbstractSinkIT {
         disconnect();
         try (SinkTaskHarness running = start()) {
             assertThatThrownBy(() -> running.write(event(1, "Placed")))
-                    .hasMessageContaining("retry.timeout.ms is over");
+                    .hasMessageContaining("retry.timeout.ms has expired");
             assertThat(running.deadLetters()).isEmpty();
             assertThat(running.committable()).isZero();
         }

@@ -329,12 +329,12 @@ class GroupSwitchIT extends AbstractOffsetsIT {
         run(FROM + login).exits(0);
         awaitOffset(1);
 
-        run(TO + login).exits(3).prints("refuses Read on group " + name, "--command-config", "was resumed");
+        run(TO + login).exits(3).prints("denies Read on group " + name, "--command-config", "was resumed");
         deny(AclOperation.READ, ResourceType.TOPIC);
-        run(TO + login).exits(3).prints("refuses Read on the topics [" + name);
+        run(TO + login).exits(3).prints("denies Read on the topics [" + name);
         deny(AclOperation.DESCRIBE, ResourceType.GROUP);
-        run(FROM + login).exits(3).prints("refuses Describe on group " + name);
-        run(TO + login).exits(3).prints("refuses Describe on group " + name);
+        run(FROM + login).exits(3).prints("denies Describe on group " + name);
+        run(TO + login).exits(3).prints("denies Describe on group " + name);
     }
 
     @Test

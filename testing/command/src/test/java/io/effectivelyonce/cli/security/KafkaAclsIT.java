@@ -124,7 +124,7 @@ class KafkaAclsIT {
     void namesRefusedTopic() {
         pipeline.run("status " + JDBC + pipeline.as(STRANGER))
                 .exits(3)
-                .prints("refuses Read on topic " + TOPIC, "--command-config");
+                .prints("denies Read on topic " + TOPIC, "--command-config");
     }
 
     @Test
@@ -134,10 +134,10 @@ class KafkaAclsIT {
         String redrive = "dead-letters redrive " + JDBC + " --all --out-of-order --execute";
         stack.database.run("alter table acl_payments drop constraint small");
 
-        pipeline.onWorker(redrive + pipeline.as(LOOKS)).exits(3).prints("refuses Create on topic " + decisions);
+        pipeline.onWorker(redrive + pipeline.as(LOOKS)).exits(3).prints("denies Create on topic " + decisions);
         pipeline.onWorker("dead-letters dismiss " + JDBC + " --record " + TOPIC + ":0:0 --execute")
                 .exits(0);
-        pipeline.unpackedOnWorker(redrive + pipeline.as(LOOKS)).exits(3).prints("refuses Write on topic " + decisions);
+        pipeline.unpackedOnWorker(redrive + pipeline.as(LOOKS)).exits(3).prints("denies Write on topic " + decisions);
         assertThat(payments()).containsExactly("1");
 
         pipeline.unpackedOnWorker(redrive + pipeline.as(REPAIRS)).exits(0).hides("warning");

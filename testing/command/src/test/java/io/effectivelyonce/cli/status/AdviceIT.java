@@ -231,7 +231,7 @@ class AdviceIT extends AbstractOffsetsIT {
 
         for (String command : List.of("status NAME --verbose", "preview NAME")) {
             Run run = run(command).exits(command.startsWith("status") ? 1 : 0).prints("unclean");
-            assertThat(run.err()).hasLineCount(1).contains("refuses DescribeConfigs on topic " + name + "-closed");
+            assertThat(run.err()).hasLineCount(1).contains("denies DescribeConfigs on topic " + name + "-closed");
             assertThat(run.out()).doesNotContain("closed-a", "closed-b");
         }
         assertThat(run("status NAME --json").exits(1).json().findPath("queue").asText())

@@ -248,7 +248,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         awaitCommand()
                 .untilAsserted(() -> run("status NAME")
                         .exits(1)
-                        .prints("Connect drops bad records", "refuses Write on topic dead." + name));
+                        .prints("Connect drops bad records", "denies Write on topic dead." + name));
     }
 
     @Test
