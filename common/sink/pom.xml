@@ -126,6 +126,7 @@
               <!-- It is then empty, which deserves no warning. -->
               <forceCreation>${maven.test.skip}</forceCreation>
               <includes>
+                <include>io/effectivelyonce/sink/config/ConditionalOptions*</include>
                 <include>io/effectivelyonce/sink/config/ForeignOptionsSection*</include>
                 <include>io/effectivelyonce/sink/config/ManualPage*</include>
                 <include>io/effectivelyonce/sink/config/Option*</include>

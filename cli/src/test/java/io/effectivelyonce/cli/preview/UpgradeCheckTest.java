@@ -150,6 +150,26 @@ class UpgradeCheckTest {
     }
 
     @Test
+    void reportsRedriveConnectorThatRenamesTopics() {
+        Map<String, String> sink = new HashMap<>(Map.of(
+                "name", "hooks-redrive",
+                "connector.class", "io.effectivelyonce.http.IdempotentHttpSinkConnector",
+                "topics", "dead-letters.hooks",
+                "http.api.url", "http://127.0.0.1/hooks",
+                "event.id.from", "topic,partition,offset",
+                "idempotency.key.header", "Idempotency-Key",
+                "redrive.dead.letters", "true"));
+        assertThat(check(sink, RefusedMistakes.REDRIVE).changed()).isEmpty();
+
+        sink.putAll(Map.of(
+                "transforms", "rename",
+                "transforms.rename.type", "org.apache.kafka.connect.transforms.RegexRouter",
+                "transforms.rename.regex", "shop-(.*)",
+                "transforms.rename.replacement", "$1"));
+        assertThat(check(sink, RefusedMistakes.REDRIVE).changed()).hasSize(1);
+    }
+
+    @Test
     void reportsListedTopicsThatShareIndex() {
         Map<String, String> sink = new HashMap<>(Map.of(
                 "name", "search",
