@@ -40,9 +40,9 @@ public final class BatchOptions {
                 Importance.MEDIUM,
                 "The order of statements within a transaction. event: the result is the same as running each event's"
                         + " statements before the next event's. statement: the first statement runs for all events,"
-                        + " then the second, and so on. Combined with order.by, this prevents deadlocks between"
-                        + " tasks. It is safe only if no statement uses rows that another statement writes for a"
-                        + " different event.");
+                        + " then the second, and so on. Combined with order.by, batch.order=statement prevents"
+                        + " deadlocks between tasks. That order is safe only if no statement uses rows that another"
+                        + " statement writes for a different event.");
         group.choice(
                 TransactionPerEvent.OPTION,
                 TransactionPerEvent.AUTO,
@@ -58,8 +58,8 @@ public final class BatchOptions {
                 Importance.LOW,
                 "How a batch on PostgreSQL handles a row that another session has locked. give-way: the batch rolls"
                         + " back after 100 ms and retries, so your application can lock rows in any order. wait:"
-                        + " the batch keeps its locks. This is much faster if your application often holds locks"
-                        + " for longer, but can cause deadlocks.");
+                        + " the batch keeps its locks. behavior.on.lock=wait is much faster if your application"
+                        + " often holds locks for longer than 100 ms, but can cause deadlocks.");
         group.add(
                 WRITERS,
                 ConfigDef.Type.INT,

@@ -40,8 +40,9 @@ public final class DedupeOptions {
                 Importance.MEDIUM,
                 "How events are deduplicated. table: the event ID is stored in the dedupe table in the same"
                         + " transaction as the event's changes, so the event is applied at most once. Duplicate key"
-                        + " errors for that table in the database log are harmless. none: no IDs are stored. This"
-                        + " is safe only for upserts with version.from and for idempotent statements.");
+                        + " errors for that table in the database log are harmless. none: no IDs are stored."
+                        + " dedupe.mode=none is safe only for upserts with version.from and for idempotent"
+                        + " statements.");
         group.text(
                 CONSUMER,
                 Importance.HIGH,

@@ -26,7 +26,8 @@ public final class RetentionOptions {
                 Importance.MEDIUM,
                 "The layout of the dedupe table. plain: a single table, suitable for up to about ten million event"
                         + " IDs. daily: on PostgreSQL, one partition per UTC day of event.time.from, dropped when"
-                        + " it expires. The role must own the table and have CREATE on its schema.");
+                        + " it expires. Only dedupe.table.layout=daily requires the role to own the table and have"
+                        + " CREATE on its schema.");
         group.add(
                 TIME_FROM,
                 ConfigDef.Type.STRING,

@@ -18,7 +18,8 @@ class HttpReferencePageTest {
             # Options of idempotent-http-sink
 
             Set `connector.class` to `CLASS`.
-            [The guide](../guides/http.md) has a complete configuration, and [the rules](http-rules.md) cover rare cases.
+            [The guide](../guides/http.md) has a complete configuration, \
+            and [the behaviour reference](http-rules.md) has the details.
             Options and messages call your service the endpoint.
             You can also [migrate a configuration of Confluent's or Aiven's sink](../guides/migrating.md#from-another-http-sink).
 

@@ -128,7 +128,8 @@ public final class Advice {
         Optional<String> cachedNumbers = onCachedNumbersIfReadable(connection)
                 .map(advice -> "The sequence of " + table.name()
                         + " caches numbers. If only one session writes the table, or" + " the order doesn't matter, "
-                        + Risk.EXISTING_OUTBOX_TABLE.howToAccept() + ". " + advice);
+                        + Risk.EXISTING_OUTBOX_TABLE.howToAccept()
+                        + ", which also disables the other checks of an existing table. " + advice);
         return serialIds.or(() -> cachedNumbers).map(PrintedSql::of);
     }
 

@@ -55,8 +55,9 @@ public final class EventFilter<E> implements RecordConverter<E> {
                         IN,
                         Importance.MEDIUM,
                         "The event types to process, such as OrderPlaced,OrderPaid; empty for all. Other records"
-                                + " count as filtered. A record without a type is invalid, unless it is a tombstone,"
-                                + " which is always processed. Enclose a type that contains a comma in backticks.")
+                                + " count as filtered. A tombstone without a type is always processed, and any other"
+                                + " record without a type is invalid. Enclose a type that contains a comma in"
+                                + " backticks.")
                 .add(
                         FROM,
                         ConfigDef.Type.STRING,
