@@ -73,7 +73,7 @@ final class ClusterValidator {
         if (reply instanceof NodeResponse.NoResponse none) {
             return none.failure() == Failure.UNTRUSTED
                     ? Map.of(connection.trustKey(), none.message())
-                    : Map.of(ConnectionOptions.URL, "can't be reached: " + none.message() + ServerCheck.REMEDY);
+                    : Map.of(ConnectionOptions.URL, "can't be reached: " + none.message() + ServerCheck.FIX);
         }
         NodeResponse.Response response = (NodeResponse.Response) reply;
         if (response.status() == 401) {

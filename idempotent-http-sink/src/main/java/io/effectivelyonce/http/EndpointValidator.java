@@ -55,7 +55,7 @@ final class EndpointValidator {
         Optional<Problem> problem =
                 new ConnectionProbe(client, stepTimeout).problem(config.url().origin(), RequestOptions.URL);
         if (problem.isPresent()) {
-            return Map.of(problem.get().option(), problem.get().message() + ServerCheck.REMEDY);
+            return Map.of(problem.get().option(), problem.get().message() + ServerCheck.FIX);
         }
         if (!accepted.areValid("auth.", "oauth2.", "credentials.", "webhook.", "hmac.")
                 || config.credentials().type() != AuthType.OAUTH2) {
@@ -65,7 +65,7 @@ final class EndpointValidator {
             CompletableFuture<Optional<NoCredentialsException>> fetched = new CompletableFuture<>();
             ConfiguredCredentials.of(config.credentials(), sender).prepare(Runnable::run, fetched::complete);
             return fetched.get()
-                    .map(missing -> Map.of(OAuthOptions.TOKEN_URL, missing.getMessage() + ServerCheck.REMEDY))
+                    .map(missing -> Map.of(OAuthOptions.TOKEN_URL, missing.getMessage() + ServerCheck.FIX))
                     .orElse(Map.of());
         }
     }

@@ -33,13 +33,13 @@ class SourceReferencePageTest {
     void thePageMatchesTheDefinitions() throws IOException {
         OptionPage page = new OptionPage("outbox-source", HEAD, options);
 
-        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+        assertThat(page.written()).as(page.fix()).isEqualTo(page.text());
     }
 
     @Test
     void theJsonFileMatchesTheDefinitions() throws IOException {
         OptionData data = new OptionData("outbox-source", PollingOutboxSourceConnector.class, "", options);
 
-        assertThat(data.written()).as(data.remedy()).isEqualTo(data.text());
+        assertThat(data.written()).as(data.fix()).isEqualTo(data.text());
     }
 }

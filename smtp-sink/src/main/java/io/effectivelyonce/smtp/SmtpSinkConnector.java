@@ -44,7 +44,7 @@ public final class SmtpSinkConnector extends AbstractSinkConnector {
             try (MailServer server = new MailServer(config)) {
                 server.check(stepTimeout.multipliedBy(2)); // servers delay their reply to a wrong password by seconds
             } catch (ConnectionException e) {
-                problems.put(e.option(), e.getMessage() + ServerCheck.REMEDY);
+                problems.put(e.option(), e.getMessage() + ServerCheck.FIX);
             }
             return problems;
         });

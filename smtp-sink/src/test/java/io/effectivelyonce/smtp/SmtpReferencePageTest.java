@@ -31,12 +31,12 @@ class SmtpReferencePageTest {
     @Test
     void pageMatchesDefinitions() throws IOException {
         OptionPage page = new OptionPage("smtp-sink", HEAD, options);
-        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+        assertThat(page.written()).as(page.fix()).isEqualTo(page.text());
     }
 
     @Test
     void dataMatchesDefinitions() throws IOException {
         OptionData data = new OptionData("smtp-sink", SmtpSinkConnector.class, "", options);
-        assertThat(data.written()).as(data.remedy()).isEqualTo(data.text());
+        assertThat(data.written()).as(data.fix()).isEqualTo(data.text());
     }
 }

@@ -83,7 +83,7 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
                             each.id(),
                             each.state(),
                             each.raw().timestamp(),
-                            each.hold().isPresent() && each.evidence().isFollower()));
+                            each.hold().isPresent() && each.evidence().isWaiting()));
                 }
             });
             open.sort(

@@ -140,7 +140,7 @@ public final class Holds {
     /** Returns all rows of those of the keys that wait for no rejected record, but only for their redrive. */
     public List<HeldRecord> readyAmong(Set<HeldKey> keys) {
         return byKey.values().stream()
-                .filter(rows -> keys.contains(rows.get(0).key()) && rows.get(0).isFollower())
+                .filter(rows -> keys.contains(rows.get(0).key()) && rows.get(0).isWaiting())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -141,7 +141,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
 
     /** A row shows that the sink has rejected its record, even if the dead letter is gone or still on its way. */
     private static Optional<Judgement> byHold(RecordEvidence record) {
-        String asFirst = record.isFollower()
+        String asFirst = record.isWaiting()
                 ? "it blocks its key, and only needs a redrive"
                 : "it blocks its key, and its dead letter is missing from the DLQ";
         return record.hold()

@@ -238,8 +238,8 @@ public record RecordEvidence(
     // What the holds show.
 
     /** Returns whether the sink has never tried the record, because its key was held. */
-    public boolean isFollower() {
-        return hold().map(HeldRecord::isFollower)
+    public boolean isWaiting() {
+        return hold().map(HeldRecord::isWaiting)
                 .orElseGet(() -> rejection.filter(Rejection::isOfWaitingRecord).isPresent());
     }
 

@@ -160,7 +160,7 @@ final class BlockedKeys {
     private boolean mayGetRow(Set<HeldKey> repaired) {
         Holds holds = Holds.of(sink);
         Set<HeldKey> unblocked = repaired.stream()
-                .filter(key -> holds.of(key).isEmpty() || holds.first(key).isFollower())
+                .filter(key -> holds.of(key).isEmpty() || holds.first(key).isWaiting())
                 .collect(Collectors.toSet());
         SinkOffsets offsets = sink.offsets();
         List<OffsetRange> uncommitted =
@@ -189,7 +189,7 @@ final class BlockedKeys {
         List<Section> advice = sequences.keys().stream()
                 .filter(ready::contains)
                 .map(sequences::first)
-                .filter(first -> !first.isFollower())
+                .filter(first -> !first.isWaiting())
                 .map(Holds::positionOf)
                 .map(position -> Section.message("A key stays blocked, because its earlier record " + position
                         + " is still open. Dismiss that record, or do a dry run of: " + redriveOf(position, sink)))

@@ -133,7 +133,7 @@ record ChosenRecords(
         if (!purpose.isDue(record)) {
             return Standing.NOT_DUE;
         }
-        if (purpose != Purpose.REDRIVE && record.evidence().isFollower() && !isNamed.test(record)) {
+        if (purpose != Purpose.REDRIVE && record.evidence().isWaiting() && !isNamed.test(record)) {
             return Standing.UNNAMED_WAITING;
         }
         return record.hold().isPresent() ? Standing.DUE_WITH_ROW : Standing.DUE_WITHOUT_ROW;
@@ -141,7 +141,7 @@ record ChosenRecords(
 
     /** The queue has the task's own reason, which a failed redrive replaces in the record's evidence. */
     private static boolean hasBlocked(RecordEvidence record) {
-        return !record.isFollower()
+        return !record.isWaiting()
                 && !record.sink()
                         .queue()
                         .rejection(record.fingerprint())
@@ -173,7 +173,7 @@ record ChosenRecords(
                     .filter(key -> each.hasBlocked())
                     .ifPresent(key -> starts.merge(key, each.deadLetter().original(), ChosenRecords::later));
         }
-        if (starts.keySet().stream().anyMatch(key -> stored.of(key).stream().allMatch(HeldRecord::isFollower))) {
+        if (starts.keySet().stream().anyMatch(key -> stored.of(key).stream().allMatch(HeldRecord::isWaiting))) {
             // The selected record may have blocked its key earlier, and only the DLQ shows the latest block.
             List<Rejection> blocking = deadLetters.sink().queue().all().stream()
                     .filter(each -> !each.precedesSink() && !each.isOfWaitingRecord())
@@ -187,7 +187,7 @@ record ChosenRecords(
         }
         for (HeldKey key : firstOfEachKey(selected, rows).keySet()) {
             stored.of(key).stream()
-                    .filter(row -> !row.isFollower())
+                    .filter(row -> !row.isWaiting())
                     .forEach(row -> starts.merge(key, Holds.positionOf(row), ChosenRecords::later));
             starts.putIfAbsent(key, Holds.positionOf(stored.first(key)));
         }
@@ -208,7 +208,7 @@ record ChosenRecords(
                 .filter(each -> !each.isOpen())
                 .flatMap(each -> each.blockedKey().stream())
                 .map(sequences::first)
-                .filter(HeldRecord::isFollower)
+                .filter(HeldRecord::isWaiting)
                 .toList();
     }
 
@@ -219,7 +219,7 @@ record ChosenRecords(
     /** Returns the rows to dismiss or to correct. */
     Set<HeldRecord> withoutUnnamedWaiting(Sink sink) {
         return rows.stream()
-                .filter(row -> !row.isFollower() || selection.names(row, sink))
+                .filter(row -> !row.isWaiting() || selection.names(row, sink))
                 .collect(Collectors.toSet());
     }
 

@@ -135,7 +135,7 @@ public final class RedrivePlanner {
 
     /** Returns whether only a waiting record is chosen, which must not overtake an earlier record of its key. */
     private boolean keepsWaiting(Assessment corrected) {
-        return corrected.evidence().isFollower()
+        return corrected.evidence().isWaiting()
                 && records.size() == rowsToCorrect.size()
                 && !request.accepted().includes(RiskFlag.OUT_OF_ORDER)
                 && corrected.hold().flatMap(chosen.sequences()::blocking).isPresent();

@@ -114,7 +114,7 @@ final class Writes implements AutoCloseable {
             throw new IllegalStateException("unknown action " + action.getClass());
         }
         if (result.outcome() == Outcome.REJECTED) {
-            record.hold().filter(HeldRecord::isFollower).ifPresent(rejectedWaitingRecords::add);
+            record.hold().filter(HeldRecord::isWaiting).ifPresent(rejectedWaitingRecords::add);
         }
         add(
                 record.row()

@@ -308,7 +308,7 @@ public final class Sink implements AutoCloseable {
             value.errorMessages().stream()
                     .findFirst()
                     .map(text -> new Problem(
-                            secrets().mask(text.replace(ServerCheck.REMEDY, "")), text.contains(ServerCheck.REMEDY)))
+                            secrets().mask(text.replace(ServerCheck.FIX, "")), text.contains(ServerCheck.FIX)))
                     .ifPresent(problem -> problems.put(value.name(), problem));
         }
         return problems;

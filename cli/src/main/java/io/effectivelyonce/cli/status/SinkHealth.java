@@ -86,7 +86,7 @@ record SinkHealth(
             return Optional.empty();
         }
         String why = "the sink's own table or rows are gone from " + servers.targetName();
-        return Optional.of(Health.stuck(why, MessageParts.LOST_STATE_REMEDY)
+        return Optional.of(Health.stuck(why, MessageParts.LOST_STATE_FIX)
                 .withSince(waitForTarget.get().since()));
     }
 

@@ -35,7 +35,7 @@ public final class MessageParts {
     public static final String WITHOUT_ID = "without id";
 
     /** The log and the CLI give this advice if the JDBC sink's own table or rows have vanished under a running task. */
-    public static final String LOST_STATE_REMEDY =
+    public static final String LOST_STATE_FIX =
             "don't restart the task, because a new one may not notice the loss. If only the sink's own tables or rows"
                     + " were removed, restore them exactly as they were, the offsets last. If the whole database is from"
                     + " an old backup, replay the records with effectively-once replay. If you have no copy of the"

@@ -103,7 +103,7 @@ public final class DatabaseCheck {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(config.kind(), doing, e);
             boolean slow =
                     error.reason() == FailureCause.LOCK_TIMEOUT || error.reason() == FailureCause.STATEMENT_TIMEOUT;
-            add(key, error.getMessage() + (slow ? ServerCheck.REMEDY : ""));
+            add(key, error.getMessage() + (slow ? ServerCheck.FIX : ""));
         } finally {
             if (!connection.isClosed()) {
                 connection.rollback();
@@ -134,7 +134,7 @@ public final class DatabaseCheck {
             String hint = isSetting
                     ? error.hint(DatabaseOptions.NAMES).map("; "::concat).orElse("")
                     : "";
-            problems.put(DatabaseOptions.URL, error.getMessage() + hint + ServerCheck.REMEDY);
+            problems.put(DatabaseOptions.URL, error.getMessage() + hint + ServerCheck.FIX);
         }
     }
 }

@@ -13,9 +13,9 @@ public final class SecretLeakingDriverOptions {
     private static final String PROVIDER = "take the value from a config provider instead";
     private static final String NO_PIPE = "connect through TCP instead";
 
-    private record Rule(Pattern option, String reads, String remedy) {
-        Rule(String name, String value, String reads, String remedy) {
-            this(Pattern.compile("(?is)(" + name + ")=\\s*(" + value + ")\\s*"), reads, remedy);
+    private record Rule(Pattern option, String reads, String fix) {
+        Rule(String name, String value, String reads, String fix) {
+            this(Pattern.compile("(?is)(" + name + ")=\\s*(" + value + ")\\s*"), reads, fix);
         }
     }
 
@@ -61,6 +61,6 @@ public final class SecretLeakingDriverOptions {
                 .filter(rule -> rule.option().matcher(name + "=" + value).matches())
                 .findFirst()
                 .map(rule -> "the driver would read " + rule.reads()
-                        + " on the worker, which an error message could show; " + rule.remedy());
+                        + " on the worker, which an error message could show; " + rule.fix());
     }
 }

@@ -122,7 +122,7 @@ final class MySqlDriverOptions {
         if (supported.isEmpty()) {
             return refuseUnless(
                     find(name, IGNORED).isPresent() || (forPlugin && isUnknown(driver, name)),
-                    "the connector knows no such option for MySQL or MariaDB; " + DriverPlugins.REMEDY);
+                    "the connector knows no such option for MySQL or MariaDB; " + DriverPlugins.FIX);
         }
         if (supported.get().nameIn(driver).endsWith("Timeout")) {
             return refuseUnless(value.matches("\\d{1,9}"), "it must be a number of milliseconds");

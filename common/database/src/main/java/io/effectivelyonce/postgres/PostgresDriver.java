@@ -216,7 +216,7 @@ public final class PostgresDriver {
         if (PGProperty.forName(property) == null) {
             return forPlugin
                     ? Optional.empty()
-                    : Optional.of("the PostgreSQL driver has no such property; " + DriverPlugins.REMEDY);
+                    : Optional.of("the PostgreSQL driver has no such property; " + DriverPlugins.FIX);
         }
         if (property.equals(PGProperty.PREFER_QUERY_MODE.getName()) && value.equalsIgnoreCase("simple")) {
             return Optional.of("it writes values into the text of statements, instead of sending them as parameters");

@@ -35,7 +35,7 @@ class StoredMessagesTest {
         assertThat(MessageParts.HOLD_LIMIT).isEqualTo("the limit of holds.max.records");
         assertThat(MessageParts.ONLY_WAITS).isEqualTo("the record only waits behind an earlier dead letter of its key");
         assertThat(MessageParts.INVALID_ROW).isEqualTo(".InvalidRowException");
-        assertThat(MessageParts.LOST_STATE_REMEDY).isEqualTo("""
+        assertThat(MessageParts.LOST_STATE_FIX).isEqualTo("""
                 don't restart the task, because a new one may not notice the loss. If only the sink's own tables or \
                 rows were removed, restore them exactly as they were, the offsets last. If the whole database is from \
                 an old backup, replay the records with effectively-once replay. If you have no copy of the rows, see \

@@ -40,7 +40,7 @@ final class TableChangeConverter implements ChangeConverter {
         }
         RecordException error = new RecordException(
                 onUnmatched.orElse(Reaction.REJECT),
-                "the record is a tombstone that deletes nothing, so its row would stay; " + remedy());
+                "the record is a tombstone that deletes nothing, so its row would stay; " + fix());
         boolean namesNoRow = config.keyMode() == TableConfig.KeyMode.RECORD_VALUE;
         if (namesNoRow || (config.deletes().isEmpty() && onUnmatched.isPresent())) {
             throw error;
@@ -48,7 +48,7 @@ final class TableChangeConverter implements ChangeConverter {
         return rows.rowOf(tombstone).map(row -> new Unmatched(new Change.Row(row, Optional.of(error))));
     }
 
-    private String remedy() {
+    private String fix() {
         String ignore = ", or set behavior.on.unmatched=ignore to keep such rows";
         if (config.deletes().isPresent()) {
             return "send an event of " + TableModeOptions.DELETE_WHEN_IN

@@ -43,7 +43,7 @@ public final class DatabaseHints {
     /** Returns the fix for a failed write. Only statements have options for the order of their locks. */
     public static String forWrite(DatabaseException error, JdbcSinkConfig config) {
         if (error.reason() == FailureCause.LOST_STATE) {
-            return MessageParts.LOST_STATE_REMEDY;
+            return MessageParts.LOST_STATE_FIX;
         }
         boolean maySort =
                 error.reason() == FailureCause.DEADLOCK && config.table().isEmpty();

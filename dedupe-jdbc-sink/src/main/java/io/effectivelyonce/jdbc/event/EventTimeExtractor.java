@@ -41,7 +41,7 @@ public final class EventTimeExtractor {
     /** An event time may lie this far in the future, which covers any wrong clock or time zone. */
     private static final Duration AHEAD = Duration.ofDays(7);
 
-    private static final String REMEDY =
+    private static final String FIX =
             "; repair the record, or set event.time.from to the selector of its event" + " time";
 
     /** Selects the time in a record. It is empty if the time is inside the event ID. */
@@ -89,12 +89,12 @@ public final class EventTimeExtractor {
     public Instant of(SinkRecord record, Optional<UUID> id) {
         Instant time = selector.isPresent() ? at(selector.get(), record) : inside(id);
         if (time.isBefore(FIRST) || time.isAfter(LAST)) {
-            throw new RecordException("the event time is outside of the years 1 to 9999" + REMEDY);
+            throw new RecordException("the event time is outside of the years 1 to 9999" + FIX);
         }
         if (time.isAfter(clock.instant().plus(AHEAD))) {
             throw new RecordException("the event time is more than " + AHEAD.toDays() + " days in the future, at "
                     + time.truncatedTo(ChronoUnit.DAYS).toString().substring(0, 10)
-                    + "; an integer is read as milliseconds, and a number with decimal places as seconds" + REMEDY);
+                    + "; an integer is read as milliseconds, and a number with decimal places as seconds" + FIX);
         }
         return time;
     }
@@ -118,7 +118,7 @@ public final class EventTimeExtractor {
                             + " event.time.from to a field or header with the event time");
         }
         if (!selected.hasValue()) {
-            throw new RecordException("the event time is missing in " + selector + selector.hint(record) + REMEDY);
+            throw new RecordException("the event time is missing in " + selector + selector.hint(record) + FIX);
         }
         if (isDaily && HeaderTimes.isShifted(selector, selected)) {
             throw new RecordException(
@@ -135,7 +135,7 @@ public final class EventTimeExtractor {
         } catch (DateTimeException | ArithmeticException e) {
             throw new RecordException(
                     selector + " is neither a timestamp with an offset, such as 2026-11-30T10:00:00Z, nor a number of"
-                            + " milliseconds since 1970" + QuotedText.hint(selected.value()) + REMEDY);
+                            + " milliseconds since 1970" + QuotedText.hint(selected.value()) + FIX);
         }
     }
 
@@ -148,6 +148,6 @@ public final class EventTimeExtractor {
                         + (value instanceof Float
                                 ? " (a float has too few digits; for a header set header.converter=StringConverter)"
                                 : "")
-                        + REMEDY));
+                        + FIX));
     }
 }

@@ -82,7 +82,7 @@ final class PostgresStatementValidator {
             return Optional.empty();
         }
         return failureOf(this::explain)
-                .flatMap(error -> fixFor(error).map(remedy -> classify(error).getMessage() + "; " + remedy));
+                .flatMap(error -> fixFor(error).map(fix -> classify(error).getMessage() + "; " + fix));
     }
 
     private static Optional<String> fixFor(SQLException error) {

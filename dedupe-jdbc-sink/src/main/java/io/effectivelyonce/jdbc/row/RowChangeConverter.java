@@ -181,11 +181,11 @@ public final class RowChangeConverter {
         if (field.value().hasValue()
                 && !NOT_DELETED.contains(String.valueOf(field.value().value()).toLowerCase(Locale.ROOT))) {
             // A list that the connector has must stay, or its events would no longer delete their rows.
-            String remedy = deletions.isPresent()
+            String fix = deletions.isPresent()
                     ? "send an event of " + TableModeOptions.DELETE_WHEN_IN
                     : "set delete.when.from to that field and " + TableModeOptions.DELETE_WHEN_IN + "=true";
             throw new RecordException("the record has a value for " + ColumnValue.quoted(field.name())
-                    + ", the column for soft deletes, but isn't a deletion, so its row would not be marked; " + remedy
+                    + ", the column for soft deletes, but isn't a deletion, so its row would not be marked; " + fix
                     + ", exclude the field with the transform ReplaceField, or for a new table, set another "
                     + TableModeOptions.DELETE_COLUMN);
         }
@@ -255,7 +255,7 @@ public final class RowChangeConverter {
             throw new RecordException("column " + ColumnValue.quoted(name)
                     + " has no value in the record: the source sent "
                     + UnavailableValue.OPTION
-                    + " instead, and a new row has no old value to keep. " + UnavailableValue.REMEDY
+                    + " instead, and a new row has no old value to keep. " + UnavailableValue.FIX
                     + ". Alternatively, set " + TableModeOptions.INSERT_MODE + "=upsert");
         }
         sourceWarnings.valueLeftOut(record, name);

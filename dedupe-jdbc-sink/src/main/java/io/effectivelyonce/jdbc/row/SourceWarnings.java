@@ -56,7 +56,7 @@ final class SourceWarnings {
                 field,
                 "has TOAST values that updates omit, so the row keeps its stored value. If a change of such a value"
                         + " is rejected, the old value stays, even after that record is sent again. "
-                        + UnavailableValue.REMEDY);
+                        + UnavailableValue.FIX);
     }
 
     private void warn(SinkRecord record, String field, String problem) {

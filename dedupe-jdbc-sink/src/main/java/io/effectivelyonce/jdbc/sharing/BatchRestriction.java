@@ -51,13 +51,13 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
     /**
      * Returns the restriction for a table without a sequence whose new rows get the current time in this column.
      *
-     * @param remedy an imperative clause that says how to regain the speed
+     * @param fix an imperative clause that says how to regain the speed
      */
-    public static BatchRestriction distinctKeys(String table, String column, String remedy) {
+    public static BatchRestriction distinctKeys(String table, String column, String fix) {
         return new BatchRestriction(
                 Need.DISTINCT_KEYS,
                 "the key's rows would share one timestamp in column " + column + " of " + table
-                        + ", which has no sequence. If keys recur often, " + remedy);
+                        + ", which has no sequence. If keys recur often, " + fix);
     }
 
     /** Returns the kind of commit that the events need. */

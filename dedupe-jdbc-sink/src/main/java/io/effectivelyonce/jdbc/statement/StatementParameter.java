@@ -25,8 +25,8 @@ public record StatementParameter(StatementConfig statement, int index, Parameter
     }
 
     /** Returns the error for a value that needs an edit of the statement, and so fails the task. */
-    public RecordException needsEdit(String problemAndRemedy) {
-        return new RecordException(RecordException.Reaction.FAIL, problemAndRemedy).withContext(toString());
+    public RecordException needsEdit(String problemAndFix) {
+        return new RecordException(RecordException.Reaction.FAIL, problemAndFix).withContext(toString());
     }
 
     /** Returns the name under which errors refer to the parameter. */

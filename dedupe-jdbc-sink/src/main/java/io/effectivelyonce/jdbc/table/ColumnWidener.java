@@ -143,10 +143,10 @@ final class ColumnWidener {
             return;
         }
         DeletedRowsTable deletedRows = context.deletedRowsInUse().get();
-        Optional<String> remedy = context.readAndRollBack(() -> deletedRows.exists(context.connection())
+        Optional<String> fix = context.readAndRollBack(() -> deletedRows.exists(context.connection())
                 ? deletedRows.fixForNewKeyType(table, change.keyNames(), widening.column(), widening.type())
                 : Optional.empty());
-        if (remedy.isPresent()) {
+        if (fix.isPresent()) {
             throw new DatabaseException(
                     FailureCause.COLUMN_TOO_NARROW,
                     "",
@@ -154,7 +154,7 @@ final class ColumnWidener {
                             + widening.type()
                             + ", with which the versions of its deleted rows are no longer found, so a stale event"
                             + " could restore such a row. "
-                            + remedy.get() + "; then widen it with: " + manualSql(table, widening));
+                            + fix.get() + "; then widen it with: " + manualSql(table, widening));
         }
     }
 
@@ -175,7 +175,7 @@ final class ColumnWidener {
         }
         String obstacle = TableModeOptions.AUTO_EVOLVE + " is false";
         String manualSql = manualSql(table, widening);
-        String remedy = "widen it with: ";
+        String fix = "widen it with: ";
         if (config.evolve()) {
             try {
                 evolver.alterColumn(name, widening.column(), table.column(widening.column()), statement);
@@ -195,7 +195,7 @@ final class ColumnWidener {
                 boolean needsOnlyAlterTable =
                         manualSql.equals(evolver.printedWideningSql(table, widening.column(), widening.type()));
                 if (needsOnlyAlterTable && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
-                    remedy = "remove that obstacle; the sink then tries again, or you run: ";
+                    fix = "remove that obstacle; the sink then tries again, or you run: ";
                 }
             }
         }
@@ -203,7 +203,7 @@ final class ColumnWidener {
                 FailureCause.COLUMN_TOO_NARROW,
                 "",
                 "column " + ColumnValue.quoted(widening.column()) + " of table " + name
-                        + " would alter or reject a source value, and " + obstacle + "; " + remedy + manualSql);
+                        + " would alter or reject a source value, and " + obstacle + "; " + fix + manualSql);
     }
 
     private static RecordException tooManyDigits(TableName table, Widening widening) {

@@ -31,7 +31,7 @@ final class LowerCaseNameHints {
      * Returns the first part of a message's advice, which is to turn off quoting, or an empty text if no lower-case
      * name exists.
      */
-    static String remedy(Optional<String> existing) {
+    static String fix(Optional<String> existing) {
         return existing.map(name -> "set " + TableModeOptions.QUOTE + "=never to write to " + name + ", or ")
                 .orElse("");
     }
@@ -39,6 +39,6 @@ final class LowerCaseNameHints {
     /** Returns why a missing table isn't created beside the table with its name in lower case. */
     static String problemOfTwin(TableName missing, String twin) {
         return "table " + missing + " is not created beside " + twin + ", which would keep its old rows; "
-                + remedy(Optional.of(twin)) + "create the table yourself if it is another one";
+                + fix(Optional.of(twin)) + "create the table yourself if it is another one";
     }
 }

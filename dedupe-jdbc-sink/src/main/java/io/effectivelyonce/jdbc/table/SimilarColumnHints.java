@@ -12,9 +12,9 @@ final class SimilarColumnHints {
     private SimilarColumnHints() {}
 
     /** Returns the first part of a message's advice for a field without a column. */
-    static String remedy(TableDefinition table, String field) {
+    static String fix(TableDefinition table, String field) {
         if (table.folded(field).isPresent()) {
-            return LowerCaseNameHints.remedy(table.folded(field));
+            return LowerCaseNameHints.fix(table.folded(field));
         }
         return renaming(field, similar(table, field).orElse("COLUMN")) + ", or ";
     }
@@ -30,7 +30,7 @@ final class SimilarColumnHints {
                 .filter(unwritten)
                 .map(twin -> "table " + name + " gets no column " + ColumnValue.quoted(field)
                         + " beside its column " + ColumnValue.quoted(twin) + ", which would keep its old values; "
-                        + remedy(table, field)
+                        + fix(table, field)
                         + "add the column yourself if it is another one");
     }
 

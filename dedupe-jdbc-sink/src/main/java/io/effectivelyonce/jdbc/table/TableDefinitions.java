@@ -166,7 +166,7 @@ public final class TableDefinitions {
         }
     }
 
-    /** Returns the cached definition, or throws an error with remedies if the table doesn't exist. */
+    /** Returns the cached definition, or throws an error with fixes if the table doesn't exist. */
     private TableDefinition requireDefinition(TableName table) throws SQLException, DatabaseException {
         TableDefinition definition = known.get(table);
         if (definition == null) {
@@ -174,15 +174,15 @@ public final class TableDefinitions {
             if (underscored.isPresent()) {
                 throw DatabaseException.configuration(underscored.get());
             }
-            String remedy = LowerCaseNameHints.remedy(existingInLowerCase(table));
+            String fix = LowerCaseNameHints.fix(existingInLowerCase(table));
             throw DatabaseException.configuration(
                     config.create()
                             ? "table " + table
                                     + " does not exist, and records without a schema don't define its columns; "
-                                    + remedy + "create it, or configure the converter to read schemas (with"
+                                    + fix + "create it, or configure the converter to read schemas (with"
                                     + " JsonConverter: value.converter.schemas.enable=true). A key with fields"
                                     + " needs a schema from key.converter too"
-                            : "table " + table + " does not exist; " + remedy + "create it, correct "
+                            : "table " + table + " does not exist; " + fix + "create it, correct "
                                     + TableModeOptions.TABLE_NAME_FORMAT + ", or set " + TableModeOptions.AUTO_CREATE
                                     + "=true, which needs records with a schema");
         }
@@ -267,8 +267,8 @@ public final class TableDefinitions {
                 }
                 String dots = config.tables().fixForDots(table);
                 throw underscored
-                        .map(failure::withRemedy)
-                        .orElse(dots.isEmpty() ? failure : failure.withRemedy(dots + "create the schema"));
+                        .map(failure::withFix)
+                        .orElse(dots.isEmpty() ? failure : failure.withFix(dots + "create the schema"));
             }
             read(table);
         }
@@ -314,7 +314,7 @@ public final class TableDefinitions {
             throw new RecordException("table " + table + " has no column "
                     + ColumnValue.quoted(undescribed.get().column().name())
                     + " for a field of the record; "
-                    + SimilarColumnHints.remedy(
+                    + SimilarColumnHints.fix(
                             requireDefinition(table), undescribed.get().column().name())
                     + "correct the record, add the column, or list the fields to write with "
                     + TableModeOptions.FIELDS_WHITELIST);
@@ -323,7 +323,7 @@ public final class TableDefinitions {
             throw DatabaseException.configuration("table " + table + " has no column "
                     + ColumnValue.quoted(missing.get(0).column().name())
                     + " for a field of the records' schema; "
-                    + SimilarColumnHints.remedy(
+                    + SimilarColumnHints.fix(
                             requireDefinition(table), missing.get(0).column().name())
                     + "add the column, set " + TableModeOptions.AUTO_EVOLVE
                     + "=true, or list the fields to write with " + TableModeOptions.FIELDS_WHITELIST);

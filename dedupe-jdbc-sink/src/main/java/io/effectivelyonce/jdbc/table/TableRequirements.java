@@ -78,7 +78,7 @@ final class TableRequirements {
             return problem(
                     TableModeOptions.PK_FIELDS,
                     "table " + table + " has no column " + ColumnValue.quoted(column) + " for the key; "
-                            + SimilarColumnHints.remedy(definition, column) + "add the column, or specify other"
+                            + SimilarColumnHints.fix(definition, column) + "add the column, or specify other"
                             + " columns with "
                             + TableModeOptions.PK_FIELDS);
         }

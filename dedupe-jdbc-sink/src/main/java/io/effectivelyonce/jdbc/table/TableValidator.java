@@ -29,7 +29,7 @@ public final class TableValidator {
     private final Map<String, Set<String>> messages = new LinkedHashMap<>();
 
     /** For each option, the statements that correct its problem in all tables that have been checked so far. */
-    private final Map<String, Set<String>> remedies = new HashMap<>();
+    private final Map<String, Set<String>> fixes = new HashMap<>();
 
     public TableValidator(TableModeContext context) {
         this.config = context.config();
@@ -51,7 +51,7 @@ public final class TableValidator {
     public Map<String, String> problems() {
         Map<String, String> problems = new LinkedHashMap<>();
         messages.forEach((option, found) -> {
-            Set<String> statements = remedies.get(option);
+            Set<String> statements = fixes.get(option);
             problems.put(
                     option,
                     PrintedSql.of(String.join(". ", found))
@@ -99,7 +99,7 @@ public final class TableValidator {
 
     private void report(String option, String message, List<String> statements) {
         messages.computeIfAbsent(option, first -> new LinkedHashSet<>()).add(message);
-        remedies.computeIfAbsent(option, first -> new LinkedHashSet<>()).addAll(statements);
+        fixes.computeIfAbsent(option, first -> new LinkedHashSet<>()).addAll(statements);
     }
 
     private void checkMissingTable(TableName table) throws SQLException {
@@ -108,7 +108,7 @@ public final class TableValidator {
         if (!config.create()) {
             report(
                     TableModeOptions.TABLE_NAME_FORMAT,
-                    underscored.orElse("table " + table + " does not exist; " + LowerCaseNameHints.remedy(twin)
+                    underscored.orElse("table " + table + " does not exist; " + LowerCaseNameHints.fix(twin)
                             + "create it, correct " + TableModeOptions.TABLE_NAME_FORMAT
                             + ", or set " + TableModeOptions.AUTO_CREATE + "=true"));
             // On MySQL, a table on which the user has no privilege looks missing.
@@ -157,7 +157,7 @@ public final class TableValidator {
                 report(
                         TableModeOptions.FIELDS_WHITELIST,
                         "table " + table + " has no column " + ColumnValue.quoted(column) + "; "
-                                + LowerCaseNameHints.remedy(definition.folded(column)) + "add it, or set "
+                                + LowerCaseNameHints.fix(definition.folded(column)) + "add it, or set "
                                 + TableModeOptions.AUTO_EVOLVE + "=true");
             }
         }

@@ -29,11 +29,11 @@ final class UnderscoredTableHints {
             return Optional.empty();
         }
         // A fixed name would send the records of all topics to this table.
-        String remedy = context.config().topics().size() == 1
+        String fix = context.config().topics().size() == 1
                 ? "set " + TableModeOptions.TABLE_NAME_FORMAT + "=" + other.get()
                 : renaming(topic.get());
         return Optional.of("table " + missing + " does not exist, but " + other.get()
-                + " does, as Debezium's sink names it; to write there, " + remedy);
+                + " does, as Debezium's sink names it; to write there, " + fix);
     }
 
     /** The table is created all the same, because a second table may be what the user wants. */

@@ -135,7 +135,7 @@ public final class WritePlanner {
                     "column " + ColumnValue.quoted(row.unavailableColumns().get(0))
                             + " has no value in the record, because the source omits unchanged TOAST values, and"
                             + " there is no row that has it; take a new snapshot of the source table (see "
-                            + MessageParts.REPAIR_OF_COPY + "). " + UnavailableValue.REMEDY);
+                            + MessageParts.REPAIR_OF_COPY + "). " + UnavailableValue.FIX);
         } else {
             if (skippedUpdates.containsKey(initial.rowNumber())) {
                 refuseIfOlder(
@@ -206,7 +206,7 @@ public final class WritePlanner {
                     + skippedVersion
                     + ", was skipped, because it lacked a TOAST value while the row was missing; take a new"
                     + " snapshot of the source table (see " + MessageParts.REPAIR_OF_COPY + "). "
-                    + UnavailableValue.REMEDY);
+                    + UnavailableValue.FIX);
         }
     }
 

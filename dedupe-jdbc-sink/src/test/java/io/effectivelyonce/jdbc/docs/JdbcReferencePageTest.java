@@ -34,12 +34,12 @@ class JdbcReferencePageTest {
     @Test
     void thePageMatchesTheDefinitions() throws IOException {
         OptionPage page = new OptionPage("dedupe-jdbc-sink", HEAD, options);
-        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+        assertThat(page.written()).as(page.fix()).isEqualTo(page.text());
     }
 
     @Test
     void theJsonFileMatchesTheDefinitions() throws IOException {
         OptionData data = new OptionData("dedupe-jdbc-sink", DedupeJdbcSinkConnector.class, "", options);
-        assertThat(data.written()).as(data.remedy()).isEqualTo(data.text());
+        assertThat(data.written()).as(data.fix()).isEqualTo(data.text());
     }
 }

@@ -115,9 +115,9 @@ class RowChangeConverterTest {
         for (Object flag : List.of(true, "true", 1)) {
             assertThatThrownBy(() -> read(soft, Map.of("deleted", flag))).hasMessageContaining("delete.when.in=true");
         }
-        Map<String, String> remedy = new TreeMap<>(soft);
-        remedy.putAll(Map.of("delete.when.from", "value.deleted", "delete.when.in", "true"));
-        assertThat(read(remedy, Map.of("deleted", true)).deletion()).isTrue();
+        Map<String, String> fix = new TreeMap<>(soft);
+        fix.putAll(Map.of("delete.when.from", "value.deleted", "delete.when.in", "true"));
+        assertThat(read(fix, Map.of("deleted", true)).deletion()).isTrue();
     }
 
     @Test

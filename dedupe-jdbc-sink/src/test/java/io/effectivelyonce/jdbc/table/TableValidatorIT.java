@@ -92,16 +92,16 @@ class TableValidatorIT {
 
     @Test
     void namesOptionForLowerCaseName() {
-        String remedy = "set quote.sql.identifiers=never to write to ";
+        String fix = "set quote.sql.identifiers=never to write to ";
         assertThat(onlyProblem(guarded().set("topics", "Orders"), "table.name.format"))
-                .contains(remedy + "orders, or create it");
+                .contains(fix + "orders, or create it");
         assertThat(onlyProblem(guarded().set("pk.fields", "Id"), "pk.fields"))
-                .contains(remedy + "id, or add the column");
+                .contains(fix + "id, or add the column");
         assertThat(onlyProblem(guarded().set("fields.whitelist", "V"), "fields.whitelist"))
-                .contains(remedy + "v, or add it");
+                .contains(fix + "v, or add it");
         try (SinkTaskHarness task = guarded().start()) {
             task.write(SinkRecords.versionedRow(0, 1, 1, SinkRecords.fields("V", "a")));
-            assertThat(task.deadLetters().get(0).error()).hasMessageContaining(remedy + "v, or correct the record");
+            assertThat(task.deadLetters().get(0).error()).hasMessageContaining(fix + "v, or correct the record");
         }
         assertThat(guarded()
                         .set("topics", "Orders")

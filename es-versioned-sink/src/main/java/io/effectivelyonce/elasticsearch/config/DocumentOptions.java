@@ -100,7 +100,7 @@ public final class DocumentOptions {
                                 + " Debezium type's unit, left to dynamic mapping. A field that is mapped as a number"
                                 + " always receives numbers.");
         UnavailableValue.define(
-                group, "A record that contains the placeholder is rejected. " + UnavailableValue.REMEDY + ".");
+                group, "A record that contains the placeholder is rejected. " + UnavailableValue.FIX + ".");
         Truncates.define(group);
         group.add(
                         ROUTING_FROM,

@@ -33,13 +33,13 @@ class ElasticsearchReferencePageTest {
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {
         OptionPage page = new OptionPage("es-versioned-sink", HEAD, options);
-        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+        assertThat(page.written()).as(page.fix()).isEqualTo(page.text());
     }
 
     @Test
     void theFileForProgramsSaysWhatTheDefinitionsSay() throws IOException {
         OptionData data = new OptionData("es-versioned-sink", VersionedElasticsearchSinkConnector.class, "", options);
-        assertThat(data.written()).as(data.remedy()).isEqualTo(data.text());
+        assertThat(data.written()).as(data.fix()).isEqualTo(data.text());
     }
 
     @Test

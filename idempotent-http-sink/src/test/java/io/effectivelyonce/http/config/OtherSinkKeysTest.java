@@ -132,12 +132,12 @@ class OtherSinkKeysTest {
                 "connect.http.ssl.truststore.location | /x | https.ssl.truststore.location",
                 "connect.http.batch.count | 10 | no such option",
             })
-    void unsupportedValuesAreRefusedWithARemedy(String key, String value, String remedy) {
+    void unsupportedValuesAreRefusedWithARemedy(String key, String value, String fix) {
         Map<String, String> config =
                 new HashMap<>(Map.of("topics", "a", "http.api.url", "https://api.example.com/x", key, value));
         assertThat(problems(config))
                 .containsOnlyKeys(key)
-                .hasEntrySatisfying(key, problem -> assertThat(problem).contains(remedy));
+                .hasEntrySatisfying(key, problem -> assertThat(problem).contains(fix));
     }
 
     @Test

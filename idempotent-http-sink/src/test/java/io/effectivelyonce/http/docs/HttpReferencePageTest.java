@@ -30,19 +30,19 @@ class HttpReferencePageTest {
     @Test
     void matchesPageOfSharedOptions() throws IOException {
         SharedOptionPage page = new SharedOptionPage(options);
-        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+        assertThat(page.written()).as(page.fix()).isEqualTo(page.text());
     }
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {
         OptionPage page = new OptionPage("idempotent-http-sink", HEAD, options);
-        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+        assertThat(page.written()).as(page.fix()).isEqualTo(page.text());
     }
 
     @Test
     void theFileForProgramsSaysWhatTheDefinitionsSay() throws IOException {
         OptionData data = new OptionData("idempotent-http-sink", IdempotentHttpSinkConnector.class, "", options);
-        assertThat(data.written()).as(data.remedy()).isEqualTo(data.text());
+        assertThat(data.written()).as(data.fix()).isEqualTo(data.text());
     }
 
     @Test

@@ -22,13 +22,13 @@ class OutboxReferencePageTest {
     @Test
     void thePageMatchesTheDefinitions() throws IOException {
         OptionPage page = new OptionPage("outbox-smt", INTRODUCTION, OutboxOptions.DEFINITION);
-        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+        assertThat(page.written()).as(page.fix()).isEqualTo(page.text());
     }
 
     @Test
     void theJsonFileMatchesTheDefinitions() throws IOException {
         OptionData data =
                 new OptionData("outbox-smt", OutboxEventRouter.class, "transforms.NAME.", OutboxOptions.DEFINITION);
-        assertThat(data.written()).as(data.remedy()).isEqualTo(data.text());
+        assertThat(data.written()).as(data.fix()).isEqualTo(data.text());
     }
 }

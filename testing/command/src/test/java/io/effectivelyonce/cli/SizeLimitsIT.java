@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tries the CLI's limits in docs/reference/size-limits.md with that page's heap: a command works at the limit, and
- * fails with a remedy beyond it. The tests write the queues themselves, which is far quicker than a sink.
+ * fails with a fix beyond it. The tests write the queues themselves, which is far quicker than a sink.
  */
 @Tag("slow")
 class SizeLimitsIT extends AbstractCommandIT {

@@ -34,10 +34,10 @@ final class BlockRules {
                 .toList();
     }
 
-    /** Returns a remedy for each rule that a block of commands breaks. */
+    /** Returns a fix for each rule that a block of commands breaks. */
     static List<String> checkShell(String block) {
         String code = withoutData(block);
-        List<String> remedies = new ArrayList<>();
+        List<String> fixes = new ArrayList<>();
         List<String> commands = code.replaceAll(STRICT_SUBSHELL, "subshell")
                 .replaceAll(FUNCTION, "")
                 .replace("umask 077;", "")
@@ -47,21 +47,21 @@ final class BlockRules {
                 .filter(line -> !line.isEmpty() && !line.matches(DEFINITION))
                 .toList();
         if (commands.size() > 1 && !commands.stream().allMatch(line -> line.matches(READING))) {
-            remedies.add("put the commands into parentheses that begin with set -euo pipefail");
+            fixes.add("put the commands into parentheses that begin with set -euo pipefail");
         }
         if (has(code, "(?m)^\\) *(&&|\\|\\|)|pipefail\n(?s:.*)^[^{\n]*&&")) {
-            remedies.add("give each command its own line, because && and || switch set -e off");
+            fixes.add("give each command its own line, because && and || switch set -e off");
         }
         if (has(code, "\\bcurl (?![^|\n]*(--fail|-fsS))[^|\n]*(-X|--data|-d) ")) {
-            remedies.add("give curl --fail-with-body");
+            fixes.add("give curl --fail-with-body");
         }
         if (has(code, "\\bpsql (?!.*ON_ERROR_STOP=1).*(<<|-f |-c .* -c )")) {
-            remedies.add("give psql -v ON_ERROR_STOP=1");
+            fixes.add("give psql -v ON_ERROR_STOP=1");
         }
         if (has(block, "(?m)^ *(connect|curl|for|psql) .* \"?\\$\\(")) {
-            remedies.add("assign $(...) to a variable first, because its failure is lost in an argument");
+            fixes.add("assign $(...) to a variable first, because its failure is lost in an argument");
         }
-        return remedies;
+        return fixes;
     }
 
     /** psql runs all pasted statements, even with ON_ERROR_STOP, unless an error has aborted their transaction. */

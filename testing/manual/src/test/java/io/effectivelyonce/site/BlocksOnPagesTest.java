@@ -33,8 +33,8 @@ class BlocksOnPagesTest {
         int checked = 0;
         for (Path page : pages()) {
             for (FencedCodeBlock block : blocks(page)) {
-                for (String remedy : check(page, block)) {
-                    findings.add(DOCS.relativize(page) + ": " + remedy + ":\n" + block.getLiteral());
+                for (String fix : check(page, block)) {
+                    findings.add(DOCS.relativize(page) + ": " + fix + ":\n" + block.getLiteral());
                 }
                 checked++;
             }

@@ -17,7 +17,7 @@ public interface ServerCheck {
     String ENABLED = "connection.validate";
 
     /** This text ends a message about a server that may be unavailable only for the moment. */
-    String REMEDY = "; " + ENABLED + "=false applies a configuration without connecting";
+    String FIX = "; " + ENABLED + "=false applies a configuration without connecting";
 
     /**
      * How long a check of several steps waits for each. On a busy worker, the first connection takes seconds, because
@@ -41,7 +41,7 @@ public interface ServerCheck {
         try {
             return result.get(limitSeconds, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            return Map.of(addressOption, "the server did not answer within " + limitSeconds + " seconds" + REMEDY);
+            return Map.of(addressOption, "the server did not answer within " + limitSeconds + " seconds" + FIX);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Map.of(addressOption, "could not be checked because the worker is stopping");
@@ -50,7 +50,7 @@ public interface ServerCheck {
                     .warn("The check of {} failed unexpectedly.", addressOption, RedactedException.of(e.getCause()));
             return Map.of(
                     addressOption,
-                    "the check failed (" + e.getCause().getClass().getName() + ")" + REMEDY);
+                    "the check failed (" + e.getCause().getClass().getName() + ")" + FIX);
         } finally {
             result.cancel(true);
         }

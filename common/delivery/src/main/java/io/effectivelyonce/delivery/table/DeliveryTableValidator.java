@@ -84,6 +84,6 @@ public final class DeliveryTableValidator {
     /** The hint for a server that doesn't respond says that the task keeps trying, which a validation doesn't. */
     private static String fix(DatabaseException failure) {
         String hint = new SqlStateHints(DeliveryOptions.NAMES, Map.of()).of(failure);
-        return hint.equals(SqlStateHints.network(DeliveryOptions.NAMES)) ? ServerCheck.REMEDY : "; " + hint;
+        return hint.equals(SqlStateHints.network(DeliveryOptions.NAMES)) ? ServerCheck.FIX : "; " + hint;
     }
 }

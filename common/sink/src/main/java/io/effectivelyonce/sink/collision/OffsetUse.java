@@ -16,9 +16,9 @@ import java.util.Optional;
  * @param option the option that chooses the offsets
  * @param scope tells which topics have their offsets compared with each other, such as those of one table
  * @param harm what happens to topics that collide; it continues a sentence whose subject is those topics
- * @param remedy the edit that separates the topics
+ * @param fix the edit that separates the topics
  */
-public record OffsetUse(String option, OffsetScope scope, String harm, String remedy, Validation validation) {
+public record OffsetUse(String option, OffsetScope scope, String harm, String fix, Validation validation) {
     /** What validation does with topics that collide. The CLI only warns of those that validation accepts. */
     public enum Validation {
         REFUSES,
@@ -81,7 +81,7 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
 
     /** Returns this use with a further sentence in its fix. */
     public OffsetUse withAlternative(String sentence) {
-        return new OffsetUse(option, scope, harm, remedy + ". " + sentence, validation);
+        return new OffsetUse(option, scope, harm, fix + ". " + sentence, validation);
     }
 
     /**

@@ -64,7 +64,7 @@ public final class TopicCollisions {
                 rules.report(
                         use.option(),
                         "all topics of topics.regex " + use.harm() + "; if there is only one topic, list it in"
-                                + " topics. Otherwise " + use.remedy() + IF_WRITTEN);
+                                + " topics. Otherwise " + use.fix() + IF_WRITTEN);
             }
         }
     }
@@ -113,7 +113,7 @@ public final class TopicCollisions {
             String other = group.isPresent() ? firstTopicOfGroup.putIfAbsent(group.get(), topic) : null;
             if (other != null && !other.equals(topic)) {
                 return Optional.of(
-                        "the topics " + other + " and " + topic + " " + use.harm() + "; " + use.remedy() + IF_WRITTEN);
+                        "the topics " + other + " and " + topic + " " + use.harm() + "; " + use.fix() + IF_WRITTEN);
             }
         }
         return Optional.empty();

@@ -10,7 +10,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param position the record's place among the held records of its key, whatever their partitions
  * @param eventId the event ID in its stored form; empty if the record has no valid one
- * @param isFollower whether this is a waiting record. It remains one after the blocking record is repaired.
+ * @param isWaiting whether this is a waiting record. It remains one after the blocking record is repaired.
  */
 public record HeldRecord(
         HeldKey key,
@@ -18,7 +18,7 @@ public record HeldRecord(
         int partition,
         long offset,
         Optional<String> eventId,
-        boolean isFollower,
+        boolean isWaiting,
         Instant heldAt) {
 
     public TopicPartition topicPartition() {

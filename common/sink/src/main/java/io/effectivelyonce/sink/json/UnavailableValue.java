@@ -26,7 +26,7 @@ import org.apache.kafka.connect.data.Struct;
  */
 public final class UnavailableValue {
     /** The fix leads to the check of the table, because that setting can make the application's updates fail. */
-    public static final String REMEDY = "The source table needs REPLICA IDENTITY FULL, but check the table before you"
+    public static final String FIX = "The source table needs REPLICA IDENTITY FULL, but check the table before you"
             + " set that: see docs/guides/change-data-capture.md#prepare-the-source";
 
     public static final String OPTION = "unavailable.value.placeholder";
@@ -238,7 +238,7 @@ public final class UnavailableValue {
     public RecordException fault(String where) {
         return new RecordException("the value" + (where.isEmpty() ? "" : " at " + where)
                 + " is Debezium's placeholder for an unchanged (TOASTed) value that the database did not send; the"
-                + " document would lose that value. " + REMEDY
+                + " document would lose that value. " + FIX
                 + ". Then take a snapshot of it for the rows that have changed before (see "
                 + MessageParts.REPAIR_OF_COPY + "). The placeholder is set by "
                 + OPTION);

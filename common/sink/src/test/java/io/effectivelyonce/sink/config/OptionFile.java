@@ -40,7 +40,7 @@ abstract class OptionFile {
     }
 
     /** What to do if the two differ. */
-    public final String remedy() {
+    public final String fix() {
         return "write it with ./mvnw -Dtest='*ReferencePageTest' -Ddocs.write test";
     }
 

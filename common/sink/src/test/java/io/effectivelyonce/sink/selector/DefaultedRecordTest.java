@@ -31,8 +31,8 @@ class DefaultedRecordTest {
             value.converter=Exact transforms.t.type=ExtractNewRecordState transforms.t.add.fields=op | transforms.t.replace.null.with.default=false
             value.converter=Exact transforms.t.type=org.apache.kafka.connect.transforms.Cast$Value   | transforms.t replaces nulls
             """)
-    void stopsBehindPluginThatMayReplaceNulls(String options, String remedy) {
-        assertThat(stop(options, "value.discount", line(10))).contains(remedy, "add replaced-nulls to accept.risks");
+    void stopsBehindPluginThatMayReplaceNulls(String options, String fix) {
+        assertThat(stop(options, "value.discount", line(10))).contains(fix, "add replaced-nulls to accept.risks");
     }
 
     @ParameterizedTest

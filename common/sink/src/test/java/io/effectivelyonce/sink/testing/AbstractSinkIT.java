@@ -341,18 +341,18 @@ public abstract class AbstractSinkIT {
         "string, HH:mm:ss.SSSSSS, Write SSS",
         "string, HH:mm:ss.SSS'000',"
     })
-    void rejectsFormatInWhichTimestampConverterShiftsTimes(String type, String format, String remedy) {
+    void rejectsFormatInWhichTimestampConverterShiftsTimes(String type, String format, String fix) {
         config.put("transforms", "time");
         config.put("transforms.time.type", "org.apache.kafka.connect.transforms.TimestampConverter$Value");
         config.put("transforms.time.field", "at");
         config.put("transforms.time.target.type", type);
         config.put("transforms.time.format", format);
 
-        if (remedy == null) {
+        if (fix == null) {
             assertThat(problems()).isEmpty();
         } else {
-            assertThat(problems().get("transforms.time.format")).contains(remedy);
-            assertThatThrownBy(this::start).hasMessageContaining(remedy);
+            assertThat(problems().get("transforms.time.format")).contains(fix);
+            assertThatThrownBy(this::start).hasMessageContaining(fix);
         }
     }
 

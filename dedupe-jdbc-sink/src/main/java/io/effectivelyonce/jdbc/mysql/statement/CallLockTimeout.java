@@ -53,7 +53,7 @@ final class CallLockTimeout {
         // The writer makes its batches smaller after a statement timeout, but not after a lock timeout.
         SQLException timeout = CancellableStatements.lateResponse();
         throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, names, timeout)
-                .withRemedy("the calls took " + took.toMillis() + " ms, so a handler may have hidden a lock timeout,"
+                .withFix("the calls took " + took.toMillis() + " ms, so a handler may have hidden a lock timeout,"
                         + " which connection.socketTimeout doesn't change");
     }
 }

@@ -245,8 +245,8 @@ public record MySqlType(
     }
 
     /** The problem is a clause about the value, such as "the text is too long". */
-    RecordException invalidValue(String problem, String remedy) {
-        return new RecordException("the database expects " + declared + ", but " + problem + "; " + remedy);
+    RecordException invalidValue(String problem, String fix) {
+        return new RecordException("the database expects " + declared + ", but " + problem + "; " + fix);
     }
 
     RecordException invalidValue(String problem) {

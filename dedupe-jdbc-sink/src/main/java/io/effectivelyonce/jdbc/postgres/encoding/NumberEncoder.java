@@ -62,7 +62,7 @@ final class NumberEncoder {
     }
 
     static RecordException withoutUnit(PostgresType type) {
-        String remedy = type.name().equals("interval")
+        String fix = type.name().equals("interval")
                 ? "send it as a string, as in PT90S. A statement can also state the unit, as in :name::float8 *"
                         + " interval '1 microsecond'"
                 : "convert it with Kafka's transform TimestampConverter (field=NAME, target.type=Timestamp, and"
@@ -71,7 +71,7 @@ final class NumberEncoder {
                         + " for milliseconds";
         return new RecordException("the database expects " + type.name()
                 + ", but the value is a number whose unit is unknown; use a converter that keeps schemas, or "
-                + remedy);
+                + fix);
     }
 
     /**

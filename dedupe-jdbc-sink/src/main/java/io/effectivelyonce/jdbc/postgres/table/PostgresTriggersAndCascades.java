@@ -126,7 +126,7 @@ public final class PostgresTriggersAndCascades {
     private final List<String> names = new ArrayList<>();
 
     /** The statements that remove or disable them. */
-    private final List<String> remedies = new ArrayList<>();
+    private final List<String> fixes = new ArrayList<>();
 
     /** Whether each transaction has to set the replica role, because the session doesn't begin with it. */
     private boolean transactionsMustSetRole;
@@ -203,7 +203,7 @@ public final class PostgresTriggersAndCascades {
                 TableValidator.tables(config).stream().map(TableName::sql).toList();
         Sql.RowUser add = row -> {
             falsifiesReplica |= row.getBoolean(1);
-            remedies.add(row.getString(2));
+            fixes.add(row.getString(2));
             names.add(row.getString(3));
         };
         Sql.forEach(
@@ -233,7 +233,7 @@ public final class PostgresTriggersAndCascades {
     }
 
     public Optional<String> warning() {
-        if (remedies.isEmpty()) {
+        if (fixes.isEmpty()) {
             return Optional.empty();
         }
         String found = "Cascades, triggers, or keys that can block each other act on the tables";
@@ -257,6 +257,6 @@ public final class PostgresTriggersAndCascades {
         return Optional.of(found + ", so a CDC replica can lose rows or differ from its source. "
                 + switchOffAdvice
                 + (names.stream().anyMatch(name -> name.startsWith("TRIGGER")) ? keepTriggers : "")
-                + "For all tables, run: " + String.join("; ", remedies));
+                + "For all tables, run: " + String.join("; ", fixes));
     }
 }

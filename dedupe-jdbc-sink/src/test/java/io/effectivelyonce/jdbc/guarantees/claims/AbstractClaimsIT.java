@@ -155,9 +155,9 @@ public abstract class AbstractClaimsIT extends SuitePart {
         }
     }
 
-    private static void assertStops(JdbcSinkProperties setup, SinkRecord record, String remedy) {
+    private static void assertStops(JdbcSinkProperties setup, SinkRecord record, String fix) {
         try (SinkTaskHarness task = setup.start()) {
-            assertThat(task.awaitFailureAt(record)).hasMessageContaining(remedy);
+            assertThat(task.awaitFailureAt(record)).hasMessageContaining(fix);
         }
     }
 

@@ -197,7 +197,7 @@ public abstract class AbstractKeyOrderIT extends SuitePart {
         }
         assertThat(trails()).containsExactly("20", "");
         assertThat(held())
-                .extracting(HeldRecord::partition, HeldRecord::isFollower)
+                .extracting(HeldRecord::partition, HeldRecord::isWaiting)
                 .containsExactly(tuple(0, false), tuple(1, true));
     }
 

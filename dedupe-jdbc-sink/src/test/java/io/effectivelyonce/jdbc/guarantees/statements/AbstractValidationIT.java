@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** One validation reports all independent mistakes, and its remedies are enough for the first write. */
+/** One validation reports all independent mistakes, and its fixes are enough for the first write. */
 public abstract class AbstractValidationIT extends SuitePart {
 
     protected AbstractValidationIT(ServerUnderTest server) {

@@ -175,7 +175,7 @@ class RulesAcrossRowsIT {
 
     @Test
     void namesKeysThatBlockEachOther() {
-        String remedy = "ALTER TABLE lines DROP CONSTRAINT of_order";
+        String fix = "ALTER TABLE lines DROP CONSTRAINT of_order";
         postgres.run("CREATE UNIQUE INDEX ON orders (code)");
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = sink().start()) {
@@ -185,7 +185,7 @@ class RulesAcrossRowsIT {
                     .awaitWaiting();
             // it locks both tables, as each attempt of the sink does, and the server may end either side of a deadlock
             await().ignoreExceptionsMatching(e -> String.valueOf(e.getCause()).contains("deadlock detected"))
-                    .untilAsserted(() -> postgres.run(remedy));
+                    .untilAsserted(() -> postgres.run(fix));
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT parent FROM lines JOIN orders ON orders.id = parent"))

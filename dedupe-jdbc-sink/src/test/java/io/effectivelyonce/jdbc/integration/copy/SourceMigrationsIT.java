@@ -175,11 +175,11 @@ class SourceMigrationsIT {
                 .contains("RegexRouter with regex=(.*)[.](.*)[.](.*) and replacement=$1_$2_$3")
                 .doesNotContain("=depot_stock_crate");
 
-        String remedy = "set table.name.format=depot_stock_crate";
+        String fix = "set table.name.format=depot_stock_crate";
         setup.set("topics", "depot.stock.crate");
-        assertThat(setup.problems().toString()).contains(remedy).doesNotContain("${topic");
+        assertThat(setup.problems().toString()).contains(fix).doesNotContain("${topic");
         try (SinkTaskHarness task = setup.start()) {
-            assertThatThrownBy(() -> task.write(crate)).hasMessageContaining(remedy);
+            assertThatThrownBy(() -> task.write(crate)).hasMessageContaining(fix);
         }
         try (SinkTaskHarness task =
                 setup.set("table.name.format", "depot_stock_crate").start()) {

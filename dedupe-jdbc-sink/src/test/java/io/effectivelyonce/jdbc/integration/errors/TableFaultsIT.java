@@ -54,10 +54,10 @@ class TableFaultsIT {
         return IntStream.range(from, to).mapToObj(n -> note(n, "" + n)).toList();
     }
 
-    private static void waitsUntil(SinkTaskHarness task, String remedy) {
+    private static void waitsUntil(SinkTaskHarness task, String fix) {
         task.awaitWaiting();
         assertThat(task.deadLetters()).isEmpty();
-        postgres.run(remedy);
+        postgres.run(fix);
         task.awaitOutcomes();
         assertThat(task.deadLetters()).isEmpty();
     }

@@ -146,7 +146,7 @@ class SchemaEvolutionIT {
         "orders, firstName, renames=firstName:first_name",
         "Orders, v, quote.sql.identifiers=never"
     })
-    void refusesTwinOfTableOrColumn(String table, String field, String remedy) {
+    void refusesTwinOfTableOrColumn(String table, String field, String fix) {
         Schema schema =
                 SchemaBuilder.struct().field(field, Schema.STRING_SCHEMA).build();
         postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text, first_name text)");
@@ -156,7 +156,7 @@ class SchemaEvolutionIT {
                 .set("table.name.format", table)
                 .start()) {
             assertThat(task.awaitFailureAt(row(0, 1, new Struct(schema).put(field, "a"))))
-                    .hasMessageContainingAll("beside", remedy);
+                    .hasMessageContainingAll("beside", fix);
         }
         assertThat(postgres.count("information_schema.columns WHERE lower(table_name) = 'orders'"))
                 .isEqualTo(3);

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and remedy.
+ * Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and fix.
  */
 @Sampled
 class ValuesIT {
@@ -167,11 +167,11 @@ class ValuesIT {
         "timestamptz, 20261130, to_timestamp(",
         "interval, 3600000000, interval '1 microsecond'"
     })
-    void rejectsNumberWithoutUnit(String type, long number, String remedy) {
+    void rejectsNumberWithoutUnit(String type, long number, String fix) {
         assertThat(stored(type, Map.of("v", number)))
                 .singleElement()
                 .asString()
-                .contains("statement 'one', parameter :v", "expects " + type, remedy);
+                .contains("statement 'one', parameter :v", "expects " + type, fix);
     }
 
     @Test

@@ -181,12 +181,12 @@ class RejectedRequestsTest {
         "400, <title>400 The SSL certificate error</title>, check elastic.https.ssl.keystore.location",
         "407, {}, check proxy.username"
     })
-    void namesWhatGatewayRefuses(int status, String body, String remedy) throws IOException {
+    void namesWhatGatewayRefuses(int status, String body, String fix) throws IOException {
         AtomicBoolean refuses = new AtomicBoolean(true);
         try (FakeElasticsearch server = new FakeElasticsearch(RejectedRequestsTest::applied)
                 .behind(request -> refuses.get() ? Optional.of(new Reply(status, body)) : Optional.empty())) {
             try (SinkTaskHarness task = start(server)) {
-                assertThat(task.awaitFailureAt(products("p1"))).hasMessageContaining(remedy);
+                assertThat(task.awaitFailureAt(products("p1"))).hasMessageContaining(fix);
             }
             refuses.set(false);
             try (SinkTaskHarness task = start(server)) {

@@ -131,15 +131,15 @@ class SecuredServerIT {
                 "{\"indices\":[{\"names\":[\"products-*\"],\"privileges\":[" + ENOUGH + "]}]}");
         Map<String, String> login = trusting(credentials("upgraded"));
         login.put("behavior.on.null.values", "delete");
-        String[] remedies = {
+        String[] fixes = {
             "read, write, create_index", "effectively-once-deletes", "delete.mode=soft", "restored-documents"
         };
         assertThat(problems(login).get("connection.validate"))
                 .singleElement()
                 .asString()
-                .contains(remedies);
+                .contains(fixes);
         try (SinkTaskHarness task = start(login)) {
-            assertThat(task.awaitFailureAt(topic.product("p1", 1))).hasMessageContainingAll(remedies);
+            assertThat(task.awaitFailureAt(topic.product("p1", 1))).hasMessageContainingAll(fixes);
         }
         Map<String, String> accepting = new HashMap<>(login);
         accepting.put("accept.risks", "restored-documents");

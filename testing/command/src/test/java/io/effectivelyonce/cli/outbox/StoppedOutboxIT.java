@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Stops outboxes in the ordinary ways and follows the remedies that {@code status} prints. It also runs healthy
+ * Stops outboxes in the ordinary ways and follows the fixes that {@code status} prints. It also runs healthy
  * outboxes that could look stopped. The cases run at the same time, because most of them wait for an offset to become
  * old. Each kind has one case here; {@code DebeziumObservationTest} has the variants, and those that depend on timing.
  */
@@ -489,7 +489,7 @@ class StoppedOutboxIT {
         outbox.insert("order", 3, 0);
         outbox.awaitFailure().prints("raise the transform's event.max.bytes").hides("=quarantine");
 
-        // The limits that this remedy names are raised one by one, so that each of them refuses the row.
+        // The limits that this fix names are raised one by one, so that each of them refuses the row.
         outbox.deploy("transforms.outbox.event.max.bytes=1500000");
         outbox.awaitStatus(1, "bytes when serialized", "producer.override.max.request.size");
         outbox.deploy("producer.override.max.request.size=2000000");

@@ -410,12 +410,12 @@ class HeldKeysIT extends AbstractWalletsIT {
         acceptAllAmounts();
 
         run("status NAME").exits(1).prints("blocked keys: 2");
-        String remedy = "dismiss " + name + " --id ann-1";
-        run("verify NAME").exits(1).prints("removed both the record and its dead letter", remedy);
-        run("dead-letters redrive NAME --all --execute").exits(1).prints(remedy);
+        String fix = "dismiss " + name + " --id ann-1";
+        run("verify NAME").exits(1).prints("removed both the record and its dead letter", fix);
+        run("dead-letters redrive NAME --all --execute").exits(1).prints(fix);
         assertThat(balances("ann")).isEmpty();
         assertThat(balances("bob")).containsExactly("7000", "7003");
-        run("dead-letters " + remedy + " --execute").exits(0);
+        run("dead-letters " + fix + " --execute").exits(0);
         assertThat(balances("ann")).containsExactly("1", "3");
         assertThat(heldRows()).isZero();
     }

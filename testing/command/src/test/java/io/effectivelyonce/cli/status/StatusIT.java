@@ -548,8 +548,8 @@ class StatusIT extends AbstractCommandIT {
                             "--ca-file",
                             "status " + configFile() + " --worker-config " + stack.securedWorkerConfig("wrong"),
                             "check sasl")
-                    .forEach((line, remedy) ->
-                            assertThat(run(line).exits(3).err()).hasLineCount(1).contains(remedy));
+                    .forEach((line, fix) ->
+                            assertThat(run(line).exits(3).err()).hasLineCount(1).contains(fix));
         }
         assertThat(run("replay NAME --from yesterday").exits(2).err()).hasLineCount(1);
         run("dead-letters redrive --help").exits(0).prints("Examples:");

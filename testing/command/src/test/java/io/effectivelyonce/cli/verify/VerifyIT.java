@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plants faults between an outbox and a sink. {@code verify} must find each, and its remedy must work. */
+/** Plants faults between an outbox and a sink. {@code verify} must find each, and its fix must work. */
 class VerifyIT extends AbstractVerifyIT {
     private static final long END_OF_TOPIC = -1;
 

@@ -234,13 +234,13 @@ class BrokerMaintenanceIT {
         JsonNode connectors = status.json().path("connectors");
         assertThat(connectors).hasSameSizeAs(CONNECTORS);
         for (JsonNode connector : connectors) {
-            String remedy = connector.path("do").asText();
+            String fix = connector.path("do").asText();
             if (connector.path("connector").asText().equals(POLLING)) {
-                assertThat(remedy).as(status.output()).startsWith("check the brokers");
+                assertThat(fix).as(status.output()).startsWith("check the brokers");
             } else if (connector.path("state").asText().equals("cannot-know")) {
                 assertThat(connector.path("why").asText()).containsAnyOf("brokers", "has a leader");
             }
-            assertThat(remedy.split("\\. ", 2)[0]).as(status.output()).doesNotContain("database", "security");
+            assertThat(fix.split("\\. ", 2)[0]).as(status.output()).doesNotContain("database", "security");
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record PostgresPrograms(Path home, int major, Map<String, String> environment, Path template) {
     private static final String NEWEST = "18.6";
-    private static final String REMEDY = "install micromamba, which is a single program, and put it on the PATH";
+    private static final String FIX = "install micromamba, which is a single program, and put it on the PATH";
 
     /** Whether conda-forge was unreachable. It is remembered because each attempt takes a while. */
     private static boolean condaFailed;
@@ -38,7 +38,7 @@ record PostgresPrograms(Path home, int major, Map<String, String> environment, P
         String required = version.orElse(NEWEST);
         CondaPackage conda = conda(layout, required);
         if (version.isPresent() && !conda.isAvailable()) {
-            throw new IOException("There is no PostgreSQL " + required + " here: " + REMEDY);
+            throw new IOException("There is no PostgreSQL " + required + " here: " + FIX);
         }
         if (!conda.isAvailable() || condaFailed) {
             return debian(layout);
@@ -79,9 +79,9 @@ record PostgresPrograms(Path home, int major, Map<String, String> environment, P
         DebianPackage unpacked = DebianPackage.named("postgresql")
                 .orElseThrow(
                         () -> new IOException("There is no PostgreSQL here, and Debian's tools could not install it ("
-                                + packages.resolve("postgresql.log") + "): " + REMEDY + ", or use Debian or Ubuntu"));
+                                + packages.resolve("postgresql.log") + "): " + FIX + ", or use Debian or Ubuntu"));
         Path home = newest(unpacked.program(""))
-                .orElseThrow(() -> new IOException("Debian's package postgresql has no server: " + REMEDY));
+                .orElseThrow(() -> new IOException("Debian's package postgresql has no server: " + FIX));
         return debian(home, unpacked.environment(), packages);
     }
 
