@@ -45,7 +45,7 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
         this(Scheduler.system(), MEMORY);
     }
 
-    /** @param scheduler gives the writers their clock, which tests replace so that they need not wait */
+    /** @param scheduler provides the writers' clock, which tests replace so that they need not wait */
     DedupeJdbcSinkTask(Scheduler scheduler, MemoryPool memory) {
         super(JdbcSinkOptions.INSTANCE);
         this.scheduler = scheduler;

@@ -43,7 +43,9 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** Tells the CLI what the JDBC sink would write for a record, and what its claims show of the record. */
+/**
+ * Reports to the CLI what the JDBC sink would write for a record, and whether its claims show the record as applied.
+ */
 public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     /** The CLI finds the JDBC sink through this class, with a {@code ServiceLoader}. */
     public static final class Provider implements InspectorProvider {
@@ -116,7 +118,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     /**
-     * Returns what it means that an event has no claim. That proves nothing if the event is too old.
+     * Interprets a missing claim, which proves nothing if the event is outside the deduplication window.
      *
      * @param cutoff the day before which claims may have been deleted
      * @param starts the offsets at which the consumer's claims begin; empty if there is no offsets table

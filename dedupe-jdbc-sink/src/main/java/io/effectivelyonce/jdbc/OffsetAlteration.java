@@ -22,8 +22,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Writes offsets that an operator sets or resets to the offsets table. Otherwise the tasks would return to the offsets
- * that the table had before.
+ * Writes offsets that an operator sets or resets to the offsets table. Otherwise the tasks would rewind to the
+ * previously stored offsets.
  */
 final class OffsetAlteration {
     private static final int CONNECT_SECONDS = 5;

@@ -1,2 +1,2 @@
-/** The sink that commits the claim of an event and its statements in one transaction. */
+/** The JDBC sink, which commits an event's claim and its changes in one transaction. */
 package io.effectivelyonce.jdbc;

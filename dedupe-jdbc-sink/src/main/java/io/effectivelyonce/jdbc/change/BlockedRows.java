@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds and frees the rows that wait for the change of another row. Its methods must be called between transactions.
+ * Finds and unblocks the rows that are waiting for another row to change. Its methods must be called between
+ * transactions.
  */
 public interface BlockedRows {
     /** Knows of no such row, so each record has to fail alone before it waits. */

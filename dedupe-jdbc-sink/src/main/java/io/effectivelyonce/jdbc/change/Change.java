@@ -18,7 +18,7 @@ public sealed interface Change {
     /** Returns whether both changes write to the same table, or run the same statement. */
     boolean hasTargetOf(Change other);
 
-    /** Returns whether the change is known to give no value to a column, which has this position in its table. */
+    /** Returns whether the change is known to supply no value for a column, which has this position in its table. */
     boolean omits(String table, String column, int position);
 
     /**

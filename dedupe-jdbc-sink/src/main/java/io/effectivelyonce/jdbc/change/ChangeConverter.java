@@ -7,7 +7,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Converts records to changes. That takes two steps, because only a record that changes something needs an event ID,
- * and statements may bind that id.
+ * and statements may bind that ID.
  */
 public interface ChangeConverter {
     static ChangeConverter of(JdbcSinkConfig config) {
@@ -28,12 +28,12 @@ public interface ChangeConverter {
     interface Match {
         Change toChange(Optional<EventId> id);
 
-        /** Returns false for a tombstone that is only checked, and so needs neither an ID nor a time. */
+        /** Returns false for a tombstone that is only checked, and so needs neither an ID nor a timestamp. */
         default boolean isEvent() {
             return true;
         }
 
-        /** Returns whether the change writes the event's id. */
+        /** Returns whether the change writes the event's ID. */
         default boolean bindsId() {
             return false;
         }

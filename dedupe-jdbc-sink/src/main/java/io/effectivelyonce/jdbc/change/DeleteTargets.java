@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Applies the {@link DeleteTargetCheck} to everything by which this sink finds the row of a delete. */
+/** Applies the {@link DeleteTargetCheck} to every value that this sink uses to locate the row to delete. */
 public final class DeleteTargets {
     private final JdbcSinkConfig config;
     private final DeleteTargetCheck check;

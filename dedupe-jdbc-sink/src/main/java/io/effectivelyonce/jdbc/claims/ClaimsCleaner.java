@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * Moves the retention cutoff, commits the cutoff, and then deletes the claims from before that day.
  *
- * <p>A claim that was made within the last day is kept, however old its event is. So an event that was applied despite
- * its age is still recognised on redelivery.
+ * <p>A claim that was made within the last day is kept, however old its event is. An event that was applied despite its
+ * age is therefore still deduplicated on redelivery.
  */
 public interface ClaimsCleaner {
     /**

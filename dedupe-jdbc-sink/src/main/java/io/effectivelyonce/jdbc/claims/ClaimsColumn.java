@@ -7,9 +7,9 @@ import java.util.Optional;
  * A column of an existing claims table, in terms that all databases share.
  *
  * @param declared the type as in CREATE TABLE
- * @param length the most characters or bytes of a string, and {@link #ANY_LENGTH} if the type has no limit
- * @param defaultValue the default, without quotes if it is a text
- * @param numbered whether the database gives the column a new value in each row
+ * @param length the maximum length of a string in characters or bytes, and {@link #ANY_LENGTH} if the type has no limit
+ * @param defaultValue the default, without quotes if it is a string
+ * @param numbered whether the database generates a new value for the column in each row
  */
 public record ClaimsColumn(
         String name,
@@ -45,12 +45,12 @@ public record ClaimsColumn(
         return kind == Kind.TEXT || kind == Kind.BYTES || kind == Kind.TEXT_IGNORING_TRAILING_SPACES;
     }
 
-    /** Returns whether the column's values can be converted to text ids without a guess at their encoding. */
+    /** Returns whether the column's values can be converted to text IDs without a guess at their encoding. */
     boolean isConvertible() {
         return kind != Kind.TIMESTAMP && kind != Kind.DATE && kind != Kind.OTHER;
     }
 
-    /** Returns whether the column is null in a row that gives it no value. */
+    /** Returns whether the column is null in a row that supplies no value for it. */
     boolean lacksDefault() {
         return defaultValue.isEmpty() && !numbered;
     }

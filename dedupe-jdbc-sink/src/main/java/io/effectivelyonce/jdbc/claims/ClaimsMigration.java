@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Builds the advice with which an operator keeps the event IDs of a table that the sink has rejected. The table is
- * altered if that is enough. Otherwise this consumer's ids are copied to a new table, and the old table stays as it is,
- * because other consumers may still need it.
+ * Builds the migration advice for a claims table that the sink has rejected, so that an operator can keep its event
+ * IDs. The table is altered if that is enough. Otherwise this consumer's IDs are copied to a new table, and the old
+ * table stays as it is, because other consumers may still need it.
  *
  * <p>The old table is often an application's own, and a {@link ClaimsLayout} lists its columns and unique keys. A
- * column is <em>convertible</em> if its values can be turned into text ids, and <em>numbered</em> if the database
+ * column is <em>convertible</em> if its values can be turned into text IDs, and <em>numbered</em> if the database
  * generates them.
  */
 public abstract class ClaimsMigration {
@@ -47,7 +47,7 @@ public abstract class ClaimsMigration {
     /** Returns the SQL for today's date in UTC. */
     protected abstract String today();
 
-    /** Returns the SQL that converts the column to a text id. A UUID is written in lower case with dashes. */
+    /** Returns the SQL that converts the column to a text ID. A UUID is written in lower case with dashes. */
     protected abstract String asText(ClaimsColumn id);
 
     /** Returns the SQL that converts a column of UUIDs to the type that the sink's own table has for them. */
@@ -83,7 +83,7 @@ public abstract class ClaimsMigration {
     }
 
     /**
-     * Returns the advice for ids of several parts that are to be text, although the table has UUIDs. Those UUIDs are
+     * Returns the advice for IDs of several parts that are to be text, although the table has UUIDs. Those UUIDs are
      * hashes, which no migration can turn back into the parts.
      */
     Optional<String> adviceForHashedIds(ClaimsLayout layout) {
@@ -97,7 +97,7 @@ public abstract class ClaimsMigration {
     }
 
     /**
-     * Returns the advice to copy the IDs, with a script if the table shows which ids are this consumer's.
+     * Returns the advice to copy the IDs, with a script if the table shows which IDs are this consumer's.
      *
      * @param hasCutoff whether the old table has a table of retention cutoffs, which holds the day before which claims
      *     may be gone
@@ -108,11 +108,11 @@ public abstract class ClaimsMigration {
             return migrationByHand();
         }
         Optional<ClaimsColumn> consumer = consumerColumn(layout, id.get());
-        // If an ID can occur twice, the table may serve several consumers, and no column tells them apart.
+        // If an ID can occur twice, the table may serve several consumers, and no column distinguishes them.
         if (consumer.isEmpty() && !isUnique(layout, id.get())) {
             return migrationByHand();
         }
-        // Only a column of UUIDs can fill a table of UUIDs. Any other ids become text.
+        // Only a column of UUIDs can fill a table of UUIDs. Any other IDs become text.
         EventIdType type = id.get().kind() == Kind.UUID ? config.type() : EventIdType.TEXT;
         TableName newTable = config.table().with("_" + type.columnType());
         return explanation(id.get(), consumer, newTable, type)
@@ -120,7 +120,7 @@ public abstract class ClaimsMigration {
     }
 
     /**
-     * Says which ids are copied, and where to.
+     * Says which IDs are copied, and where to.
      *
      * @param id the old table's column with the event IDs
      * @param consumer the old table's column with the consumer; empty if all its IDs count as this consumer's
@@ -140,8 +140,8 @@ public abstract class ClaimsMigration {
     }
 
     /**
-     * Returns the statements that create and fill the new table. On PostgreSQL, with a retention and a cutoff, they
-     * are:
+     * Returns the statements that create and fill the new table. On PostgreSQL, with a retention period and a cutoff,
+     * they are:
      *
      * <pre>{@code
      * CREATE TABLE IF NOT EXISTS claims_text (...); CREATE TABLE IF NOT EXISTS claims_text_horizon (...);
@@ -178,7 +178,7 @@ public abstract class ClaimsMigration {
     }
 
     /**
-     * Returns the column that is named for the event's id, or else the only unique column, if no other column could
+     * Returns the column that is named for the event's ID, or else the only unique column, if no other column could
      * hold an ID.
      */
     private static Optional<ClaimsColumn> idColumn(ClaimsLayout layout) {
@@ -213,7 +213,7 @@ public abstract class ClaimsMigration {
 
     /**
      * Claims keep their times, because the CLI recognises the claim of a dismissed event by its time. GROUP BY 2 groups
-     * by the converted id, so that an ID with several rows gets one claim.
+     * by the converted ID, so that an ID with several rows gets one claim.
      */
     private String insertOfIds(
             ClaimsLayout layout,

@@ -105,7 +105,7 @@ public abstract class ClaimsTable extends PluginTable {
             throws SQLException;
 
     /**
-     * Does the same for the texts of IDs, and returns them in their stored form. A string that doesn't fit the table's
+     * Does the same for IDs as strings, and returns them in their stored form. A string that doesn't fit the table's
      * type of ID can't have a claim.
      */
     public Map<String, Optional<Instant>> findTexts(Connection connection, Collection<String> ids) throws SQLException {
@@ -136,8 +136,8 @@ public abstract class ClaimsTable extends PluginTable {
     }
 
     /**
-     * Returns an error message if claims of this consumer were once deleted but no retention is configured now. Without
-     * a retention a task doesn't read the cutoff, and would apply old events again.
+     * Returns an error message if claims of this consumer were once deleted but no retention period is configured now.
+     * Without one, a task doesn't read the cutoff, and would apply old events again.
      */
     public Optional<String> retentionProblem(Connection connection) throws SQLException {
         TableName cutoffTable = cutoffTableOf(config.table());
@@ -155,8 +155,8 @@ public abstract class ClaimsTable extends PluginTable {
                             + " none of them can be redelivered, delete that row, unless its consumer is empty and"
                             + " so protects others too");
         } catch (SQLException e) {
-            // A role that may not read the cutoff table has never had a retention itself. The table belongs to other
-            // connectors that share the claims table.
+            // A role that may not read the cutoff table has never had a retention period itself. The table belongs to
+            // other connectors that share the claims table.
             if (SqlStateClassifier.ofStatement(database.kind(), "reading the cutoff", e)
                             .reason()
                     == FailureCause.NO_PRIVILEGE) {

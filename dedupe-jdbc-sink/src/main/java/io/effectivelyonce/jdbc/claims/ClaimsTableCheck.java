@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds all reasons why an existing table may reject a claim, or treat two events as one. Each reason is cured by an
- * option, by an ALTER after which the table's other users work as before, or else by a migration of the claims to a new
- * table. The constructor runs all checks.
+ * Finds all reasons why an existing table may reject a claim, or treat two events as one. Each problem is fixed by
+ * setting an option, by an ALTER that doesn't affect the table's other users, or, as a last resort, by migrating the
+ * claims to a new table. The constructor runs all checks.
  */
 final class ClaimsTableCheck {
     private static final int USUAL_LENGTH = 255;
@@ -139,8 +139,8 @@ final class ClaimsTableCheck {
     }
 
     /**
-     * The new column's default and the old key let the program that has filled the table go on unchanged, even if it
-     * names that key in ON CONFLICT.
+     * The new column's default and the old key let the program that has filled the table continue unchanged, even if it
+     * references that key in ON CONFLICT.
      */
     private void addConsumer(int length) {
         Set<String> key = Set.of(EVENT_ID);

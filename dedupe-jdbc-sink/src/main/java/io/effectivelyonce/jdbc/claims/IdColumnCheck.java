@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Rejects the event IDs that the claims table would cut, or would confuse with other ids. */
+/** Rejects event IDs that the claims table would truncate, or would treat as equal to other IDs. */
 public final class IdColumnCheck {
     private final ClaimsTable table;
     private final Connection connection;

@@ -36,8 +36,8 @@ public final class StoredClaims implements DedupeTable {
     private boolean prepared;
 
     /**
-     * The configuration must have claims, and must not store offsets. The offsets table is only read, to tell a claims
-     * table that was lost from one that was never created.
+     * The configuration must have claims, and must not store offsets. The offsets table is only read, to distinguish a
+     * claims table that was lost from one that was never created.
      */
     public StoredClaims(
             JdbcSinkConfig config,

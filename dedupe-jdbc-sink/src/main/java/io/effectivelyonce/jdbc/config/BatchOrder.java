@@ -15,7 +15,7 @@ public enum BatchOrder {
 
     /**
      * This text ends a log message that recommends {@link #STATEMENT}. It states the condition under which that order
-     * gives the same result.
+     * produces the same result.
      */
     static final String ADVICE =
             "if no statement uses rows that another statement writes for a different event, set batch.order=statement.";

@@ -7,7 +7,7 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateHints;
 import java.util.Map;
 
-/** The fixes that error messages of this sink suggest, by the SQLSTATE or error code of the database. */
+/** The fixes that this sink's error messages suggest, keyed by the database's SQLSTATE or error code. */
 public final class DatabaseHints {
     private static final String ORDER =
             "if this continues, find the other session in the database's deadlock report, and make it lock rows in"

@@ -9,7 +9,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The options that say how events are identified, and where their claims are stored. */
+/** The options that control how events are identified, and where their claims are stored. */
 public final class DedupeOptions {
     public static final String CONSUMER = "dedupe.consumer";
     static final String MODE = "dedupe.mode";

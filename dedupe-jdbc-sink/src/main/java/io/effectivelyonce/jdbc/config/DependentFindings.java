@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Validation checks the database with the default of each rejected option. This class removes the findings that such a
- * default may have caused.
+ * Removes validation findings that may only be a consequence of another invalid option. Validation substitutes the
+ * default for each rejected option when it checks the database, and that default can cause findings of its own.
  */
 public final class DependentFindings {
     /** Maps the prefix of a finding's option to the prefixes of the other options on which the finding depends. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The options that say whether a rejected record holds its key, and where the held records are stored. */
+/** The options that control whether a rejected record blocks its key, and where the held records are stored. */
 public final class HoldOptions {
     public static final String PRESERVE_KEY_ORDER = "preserve.key.order";
     public static final String TABLE = "holds.table.name";
@@ -65,7 +65,9 @@ public final class HoldOptions {
                 values.isSet(LIMIT) ? values.getInt(LIMIT) : DEFAULT_MAX_KEYS));
     }
 
-    /** Only the user knows whether a later event may overtake a dead letter, or another key may overtake a held one. */
+    /**
+     * Only the user knows whether a later event may overtake a dead letter, or another key may overtake a blocked key.
+     */
     static void requireChoice(OptionValues values, OptionRules rules) {
         if (values.isSet(StatementOptions.STATEMENTS)
                 && values.is(DedupeOptions.MODE, "table")

@@ -38,7 +38,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param connection how to reach the database
  * @param timeZone the time zone of the session
  * @param claims how events are claimed; empty with {@code dedupe.mode=none}
- * @param holds whether and where rejected records hold their keys; empty with {@code dedupe.mode=none}
+ * @param holds whether and where rejected records block their keys; empty with {@code dedupe.mode=none}
  * @param connectorOffsets how the connector's tasks store offsets in the database; empty with {@code offsets.mode=none}
  * @param purpose who runs the task
  * @param storedOptions the options that must not change unnoticed under the consumer name
@@ -94,7 +94,7 @@ public record JdbcSinkConfig(
     /**
      * Parses a configuration.
      *
-     * @throws ConfigException that names the invalid options and their problems
+     * @throws ConfigException that lists the invalid options and their problems
      */
     public static JdbcSinkConfig of(Map<String, String> configured) {
         return of(configured, TaskPurpose.CONNECTOR);
@@ -180,7 +180,7 @@ public record JdbcSinkConfig(
         return !redrives && !purpose.isDetached();
     }
 
-    /** Returns whether this task lets a rejected record hold its key. A task of the CLI never does. */
+    /** Returns whether this task lets a rejected record block its key. A task of the CLI never does. */
     public boolean holdsKeys() {
         return !purpose.isDetached()
                 && holds.filter(HoldsConfig::preservesKeyOrder).isPresent();
@@ -212,8 +212,8 @@ public record JdbcSinkConfig(
     }
 
     /**
-     * Returns whether the tables are declared a copy of another database, in which only a record's version decides
-     * whether the record is written.
+     * Returns whether the tables are declared a CDC replica of another database, in which only a record's version
+     * decides whether the record is written.
      */
     public boolean isCopy() {
         return claims.isEmpty()

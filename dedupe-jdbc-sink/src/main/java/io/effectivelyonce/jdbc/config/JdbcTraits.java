@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Tells the checks that all sinks share, and the CLI, what a configuration of the JDBC sink means. */
+/** Describes a JDBC sink's configuration to the CLI and to the checks that all sinks share. */
 final class JdbcTraits extends SinkTraits {
     private static final IdTable CLAIMS = new IdTable(DedupeOptions.CONSUMER, RetentionOptions.KEEP);
     private static final List<String> TARGET_OPTIONS = List.of(TABLE_NAME_FORMAT, QUOTE);

@@ -6,7 +6,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The options that say whether and where offsets are stored in the database. */
+/** The options that control whether and where offsets are stored in the database. */
 public final class OffsetOptions {
     public static final String MODE = "offsets.mode";
     public static final String TABLE = "offsets.table.name";

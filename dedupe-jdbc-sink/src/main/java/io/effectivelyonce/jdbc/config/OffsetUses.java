@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the options by which the sink uses offsets as event IDs, or as versions of rows. */
+/** Lists the options that make the sink use offsets as event IDs or row versions. */
 final class OffsetUses {
     private OffsetUses() {}
 

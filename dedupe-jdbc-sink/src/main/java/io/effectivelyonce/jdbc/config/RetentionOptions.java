@@ -8,7 +8,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
-/** The options that say how long claims are kept. */
+/** The options that control how long claims are kept. */
 public final class RetentionOptions {
     public static final String LAYOUT = "dedupe.table.layout";
     static final String TIME_FROM = "event.time.from";

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds a statement that reads what a sorted statement has left in the session. {@code order.by} also sorts the
- * executions of neighbouring events, so the last execution before the reader may belong to another event.
+ * Finds a statement that reads session state left by a sorted statement, such as the last generated ID.
+ * {@code order.by} also reorders executions across events, so the reader could see the state left by another event.
  */
 final class SortedSessionState {
     private static final String LAST_INSERT_ID = "last_insert_id";
@@ -47,7 +47,7 @@ final class SortedSessionState {
         }
     }
 
-    /** A setting such as {@code @@time_zone} doesn't count, but the two names of the last generated id do. */
+    /** A setting such as {@code @@time_zone} doesn't count, but the two names of the last generated ID do. */
     private static boolean hasVariableOfStatements(Expression statement) {
         for (int at = 0; at < statement.size(); at++) {
             boolean isUserVariable =

@@ -35,7 +35,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param orderBy identifies the rows that an execution changes, for sorting; empty to keep executions in event order
  * @param onConstraint the constraints to whose violation a fallback responds; empty for an ordinary statement
  * @param unavailable Debezium's placeholder for an unchanged value, which the statement must not write
- * @param encoder converts values to the texts that are sent to the database
+ * @param encoder converts values to the strings that are sent to the database
  */
 public record StatementConfig(
         int position,

@@ -35,11 +35,12 @@ import java.util.stream.Stream;
  * @param onMissingRow what happens to an update that finds no row; empty to ignore it
  * @param unavailable the placeholder for a value that the source connector did not receive
  * @param onNul what happens to the character NUL in the columns outside of the key
- * @param encoder converts values to the texts that are sent to the database
+ * @param encoder converts values to the strings that are sent to the database
  * @param topics the topics with which records reach the sink; empty if unknown
- * @param topicNames gives a topic the name that its records have after the transforms
+ * @param topicNames maps a topic to the name that its records have after the transforms
  * @param replica whether foreign keys and triggers are switched off, if the role may do that
- * @param statedOrigin whether the user has written that they are meant to act, which needs no warning
+ * @param statedOrigin whether the user has explicitly configured foreign keys and triggers to stay active, so that no
+ *     warning is needed
  * @param transactionPerEvent when an event gets a transaction of its own
  */
 public record TableConfig(

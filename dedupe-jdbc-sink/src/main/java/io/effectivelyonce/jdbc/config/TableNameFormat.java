@@ -15,8 +15,8 @@ import java.util.Optional;
  * and table, including those in the topic, unless they are inside double quotes. If a topic has more parts than that,
  * such as Debezium's {@code prefix.schema.table}, only the last ones are used.
  *
- * <p>For the topic {@code shop.public.orders}, the format {@code ${topic}} gives {@code public.orders} on PostgreSQL
- * and {@code orders} on MySQL, and {@code ${topic.table}} gives {@code orders} on both. An instance remembers the
+ * <p>For the topic {@code shop.public.orders}, the format {@code ${topic}} yields {@code public.orders} on PostgreSQL
+ * and {@code orders} on MySQL, and {@code ${topic.table}} yields {@code orders} on both. An instance remembers the
  * topics that it has mapped, in order to reject a second topic for a shortened name.
  */
 public final class TableNameFormat {
@@ -131,7 +131,7 @@ public final class TableNameFormat {
 
     /**
      * Returns the format's first part if it was read as the database, although it could be a schema too. In the
-     * database {@code shop}, the format {@code shop.${topic}} gives {@code public.orders} for the topic
+     * database {@code shop}, the format {@code shop.${topic}} yields {@code public.orders} for the topic
      * {@code db.public.orders}. Another reading would move the tables of running sinks.
      */
     public Optional<String> partReadAsDatabase(TableName table) {
@@ -228,7 +228,7 @@ public final class TableNameFormat {
         while (at <= text.length()) {
             boolean quotedPart = at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == quoteOfDatabase);
             int end = quotedPart ? text.indexOf(text.charAt(at), at + 1) : dotOrEnd(text, at);
-            // A quote that is never closed gives an empty part, which is rejected below.
+            // A quote that is never closed produces an empty part, which is rejected below.
             String part = end < 0 ? "" : text.substring(quotedPart ? at + 1 : at, end);
             int next = quotedPart ? end + 1 : end;
             boolean endsAtDotOrEnd = next >= text.length() || text.charAt(next) == '.';

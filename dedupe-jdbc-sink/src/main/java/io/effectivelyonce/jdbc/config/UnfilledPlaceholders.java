@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds placeholders of other tools in statements and table names. It rejects those that are evidently mistakes, and
- * warns of those that may be part of a stored template or of the SQL.
+ * Finds placeholders that were meant for other tools in statements and table names. It rejects those that are evidently
+ * mistakes, and warns of those that may be part of a stored template or of the SQL.
  */
 final class UnfilledPlaceholders {
     /** Matches a parameter as .NET writes it. MySQL reads it as a user variable, which is null unless it was set. */

@@ -1,2 +1,2 @@
-/** Every option with its validation and its parsed value. */
+/** Defines, validates and parses the sink's options. */
 package io.effectivelyonce.jdbc.config;

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A loop on the server that commits events one by one, and waits for the disk and the standbys only once for all of
+ * A server-side loop that commits events one by one, but waits for the disk flush and the standbys only once for all of
  * them. Each use begins with a transaction that only reads, and ends with {@link #commitEach}. Both steps reach the
  * same server, even behind a connection pooler.
  */

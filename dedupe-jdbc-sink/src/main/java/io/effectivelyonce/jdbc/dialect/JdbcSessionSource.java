@@ -76,7 +76,8 @@ public final class JdbcSessionSource implements SessionSource {
     }
 
     /**
-     * Validation rejects this too, but another connector with the same consumer name may have got a retention since.
+     * Validation rejects this too, but another connector with the same consumer name may have been configured with a
+     * retention period since.
      */
     private void refuseMissingRetention(Connection opened) throws SQLException, DatabaseException {
         if (dialect.claimsTable().isPresent()) {

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Keeps a task from starting over after the sink's tables were dropped or truncated. The table at stake is the claims
- * table, or else the table of deleted rows. A sink with neither has nothing to lose.
+ * Prevents a task from starting over with empty state after the sink's tables were dropped or truncated. It checks the
+ * claims table or, in a sink without claims, the table of deleted rows. A sink with neither table has no state to lose.
  */
 public final class LostTablesCheck {
     private final JdbcSinkConfig config;

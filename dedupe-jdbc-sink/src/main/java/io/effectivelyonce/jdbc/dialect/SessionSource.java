@@ -5,8 +5,8 @@ import io.effectivelyonce.database.DatabaseException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Opens the sessions of one writer, one after the other. Other threads may end a session, and don't have to wait for
- * the server to do so.
+ * Opens the sessions of one writer, one after the other. Other threads may end a session without waiting for the
+ * server.
  */
 public interface SessionSource {
     /**

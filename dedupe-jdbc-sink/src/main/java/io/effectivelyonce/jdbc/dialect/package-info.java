@@ -1,2 +1,2 @@
-/** The operations in which databases differ. */
+/** Defines the operations that differ between databases. */
 package io.effectivelyonce.jdbc.dialect;

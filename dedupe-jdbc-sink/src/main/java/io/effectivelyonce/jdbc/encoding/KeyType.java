@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.encoding;
 import java.math.BigDecimal;
 import java.util.Locale;
 
-/** Says how the values of a key column are sorted, whatever type they have in the record. */
+/** Determines how the values of a key column are sorted, whatever type they have in the record. */
 public enum KeyType {
     NUMBER,
     UUID,
@@ -34,7 +34,7 @@ public enum KeyType {
         try {
             return new BigDecimal(text);
         } catch (NumberFormatException e) {
-            // The server decides whether a text such as NaN is valid.
+            // The server decides whether a string such as NaN is valid.
             return text;
         }
     }

@@ -7,8 +7,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
 /**
- * Handles Debezium's timestamps without a time zone, which are sent as if they were in UTC. In a timestamptz they are
- * read in {@code db.timezone}. A key stays in UTC, because its stored rows must still be found.
+ * Handles Debezium's timestamps without a time zone, which are sent as if they were in UTC. For a timestamptz column,
+ * they are interpreted in {@code db.timezone}. A key value stays in UTC, so that it still matches the stored rows.
  */
 public final class LocalTimestamps {
     /** The schema parameter that marks the timestamp of a key. */

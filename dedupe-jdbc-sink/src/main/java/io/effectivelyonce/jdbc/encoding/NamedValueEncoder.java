@@ -25,7 +25,7 @@ public final class NamedValueEncoder {
     /**
      * @param decodesJson whether logical types within JSON values, such as Debezium's timestamps, are decoded as the
      *     other sinks decode them
-     * @param knowsZone whether the connector says which zone a time without an offset has
+     * @param knowsZone whether the connector says which zone a timestamp without an offset has
      * @param acceptsNonFinite whether any record may have NaN or infinity for a numeric type
      * @param acceptsRounding whether a value may suffer any {@link ValueLoss}
      */

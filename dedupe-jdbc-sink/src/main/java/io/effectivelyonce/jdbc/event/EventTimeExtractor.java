@@ -21,13 +21,14 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Reads the time of an event. A claim is found again only if this time is the same whenever the event's id is. The
- * record's timestamp qualifies only for ids from offsets, because a record that is produced again gets another one.
+ * Extracts the timestamp of an event. A claim is found again only if every record with the same event ID has the same
+ * timestamp. The Kafka record timestamp therefore qualifies only if IDs are derived from offsets, because a republished
+ * record gets a new timestamp.
  */
 public final class EventTimeExtractor {
     private static final String IN_ID = "uuidv7";
 
-    /** Accepts the texts that {@link #parse(String, boolean)} accepts, and also null and an empty string. */
+    /** Accepts the strings that {@link #parse(String, boolean)} accepts, and also null and an empty string. */
     public static final ConfigDef.Validator VALIDATOR = (key, value) -> {
         if (isInId(String.valueOf(value)) || isRecordTimestamp(String.valueOf(value))) {
             return;
@@ -81,10 +82,10 @@ public final class EventTimeExtractor {
     }
 
     /**
-     * Returns the time of an event.
+     * Returns the timestamp of an event.
      *
      * @param id the event ID if it is a UUID
-     * @throws RecordException if the event has no time, or a time that cannot be right
+     * @throws RecordException if the event has no timestamp, or an implausible one
      */
     public Instant of(SinkRecord record, Optional<UUID> id) {
         Instant time = selector.isPresent() ? at(selector.get(), record) : inside(id);

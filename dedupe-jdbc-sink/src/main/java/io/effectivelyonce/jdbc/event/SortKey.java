@@ -17,7 +17,7 @@ import org.apache.kafka.connect.data.Struct;
 
 /**
  * The key by which rows and executions are sorted, part by part. The order is the same in every task: first null and
- * missing values, then numbers by value, then texts, then keys with fields.
+ * missing values, then numbers by value, then strings, then keys with fields.
  *
  * @param parts a {@link BigDecimal}, a string, a further key or null for each column, or each selector of
  *     {@code order.by}

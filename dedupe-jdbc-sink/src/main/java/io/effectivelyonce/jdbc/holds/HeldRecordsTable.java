@@ -95,7 +95,7 @@ public final class HeldRecordsTable extends PluginTable {
      * none, because the CLI has chosen the order of its records. This method must be called outside of transactions.
      *
      * @param connectedBefore whether this task has opened a session before
-     * @param offsets the table that shows whether a key was ever held
+     * @param offsets the table that shows whether a key was ever blocked
      */
     public Optional<HeldRows> forTask(Connection connection, boolean connectedBefore, Optional<OffsetsTable> offsets)
             throws DatabaseException {

@@ -7,8 +7,8 @@ import java.util.Optional;
  * A row of the table of held records.
  *
  * @param position orders the rows of a key, whatever their partitions
- * @param eventId empty if the record has no valid id
- * @param reported whether the dead letter queue is known to have the record as a waiting record
+ * @param eventId empty if the record has no valid ID
+ * @param reported whether the record is known to have reached the dead letter queue (DLQ) as a waiting record
  * @param heldAt when the row was added, in milliseconds since 1970
  */
 public record HeldRow(

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads and writes one consumer's rows of the table of held records, in the current transaction. A change of a row that
- * no longer exists does nothing.
+ * Reads and writes one consumer's rows of the table of held records, in the current transaction. Changing a row that no
+ * longer exists has no effect.
  */
 public interface HeldRows {
     /**

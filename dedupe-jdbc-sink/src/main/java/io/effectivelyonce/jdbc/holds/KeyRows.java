@@ -24,7 +24,7 @@ public final class KeyRows {
     private final HeldKey key;
     private final Map<Long, List<HeldRow>> byOffset;
 
-    /** The first rows that hold the key, in their order. */
+    /** The first rows that block the key, in their order. */
     private final Deque<HeldRow> first = new ArrayDeque<>();
 
     /** Whether the key may have further open rows after {@link #first}. */
@@ -81,7 +81,7 @@ public final class KeyRows {
     }
 
     /**
-     * Returns the first row that holds the key. If there is none, {@link #mayHaveMore} says whether that is certain.
+     * Returns the first row that blocks the key. If there is none, {@link #mayHaveMore} says whether that is certain.
      */
     public Optional<HeldRow> first() {
         while (!first.isEmpty()
@@ -91,7 +91,7 @@ public final class KeyRows {
         return Optional.ofNullable(first.peekFirst());
     }
 
-    /** Returns whether the lookup may have left out later rows that hold the key. */
+    /** Returns whether the lookup may have left out later rows that block the key. */
     public boolean mayHaveMore() {
         return mayHaveMore;
     }

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The SQL for the table of held records, which is the same on all databases. Numbers stand in the statements' texts, so
- * that PostgreSQL doesn't keep a plan that it has made while the table was empty.
+ * The SQL for the table of held records, which is the same on all databases. Numbers are inlined as literals, so that
+ * PostgreSQL doesn't reuse a plan that it made while the table was empty.
  */
 final class SqlHeldRows implements HeldRows {
     private static final String COLUMNS =
@@ -101,7 +101,7 @@ final class SqlHeldRows implements HeldRows {
                 row.getLong("held_at_ms"));
     }
 
-    /** MySQL has these texts as bytes, because its collations treat some different texts as equal. */
+    /** MySQL stores these strings as bytes, because its collations treat some different strings as equal. */
     private static Optional<String> text(ResultSet row, String column) throws SQLException {
         return Optional.ofNullable(row.getBytes(column)).map(bytes -> new String(bytes, UTF_8));
     }
@@ -182,7 +182,7 @@ final class SqlHeldRows implements HeldRows {
         }
     }
 
-    /** The offsets are compared too, because a key that is held again uses the positions of its deleted rows. */
+    /** The offsets are compared too, because a key that is blocked again uses the positions of its deleted rows. */
     private static String whereRows(List<HeldRow> ofOneKey) {
         return where(ofOneKey.get(0).key()) + " AND key_position IN " + list(ofOneKey, HeldRow::position)
                 + " AND record_offset IN " + list(ofOneKey, HeldRow::offset);

@@ -1,8 +1,8 @@
 /**
- * Stores which records hold their key with {@code preserve.key.order=true}.
+ * Stores the <em>held records</em>, which block their keys with {@code preserve.key.order=true}.
  *
- * <p>Each held record has a row. <b>A row holds its key until it is closed or its event ID has a claim.</b> So whatever
- * claims an event releases its rows in the same transaction, without a statement of its own. Whoever meets such rows
- * deletes them.
+ * <p>Each held record has a row. <b>A row blocks its key until it is closed or its event ID has a claim.</b> Claiming
+ * an event therefore releases its rows in the same transaction, without an extra statement. Released rows are deleted
+ * by whichever code finds them later.
  */
 package io.effectivelyonce.jdbc.holds;

@@ -31,7 +31,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param version the index of the parameter with the version
  */
 record VersionCondition(List<Integer> key, int version) {
-    /** A change with the same version may have another id, so its headers don't count. */
+    /** A change with the same version may have another ID, so its headers don't count. */
     private static final Set<SelectorRoot> VALUE_ONLY = Set.of(SelectorRoot.VALUE, SelectorRoot.ITEM);
 
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,18}");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Answers the questions about a connector's changes whose answers differ between statements and table mode. */
+/** Describes a connector's changes wherever statement mode and table mode differ. */
 public sealed interface WriteMode permits StatementMode, TableMode {
     static WriteMode of(JdbcSinkConfig config, Dialect dialect, MetadataFields metadata) {
         return config.table().isPresent()

@@ -111,7 +111,7 @@ public final class MySqlDialect implements Dialect {
         TableWriter tables =
                 new TableWriter(tables(connection, others), () -> OffsetsTable.topics(connection, offsetsTable()));
         tables.prepareDeletedRowsTable(connection, connectedBefore, offsetsTable(), storesOffsets());
-        // Nothing tells in advance which rows need another row's change, so such a record fails alone before it waits.
+        // It isn't known in advance which rows need another row's change, so such a record fails alone before it waits.
         return new TableChangeWriter(tables, BlockedRows.UNKNOWN);
     }
 

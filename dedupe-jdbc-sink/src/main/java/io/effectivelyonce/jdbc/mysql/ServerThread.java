@@ -7,8 +7,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * The server thread that serves a connection. After the connection has broken, the thread goes on with its statement
- * and keeps its locks.
+ * The server thread that serves a connection. After the connection has broken, the thread continues its statement and
+ * keeps its locks.
  *
  * @param client the connection's address and port, which distinguish the thread from one that has the same ID after a
  *     restart or on another server

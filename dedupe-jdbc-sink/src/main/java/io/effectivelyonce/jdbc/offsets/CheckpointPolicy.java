@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a sink does if its stored offsets may belong to another topic of the same name. That follows from what protects
- * its writes.
+ * Defines how a sink responds if its stored offsets may belong to another topic of the same name. The response depends
+ * on whether, and by which IDs or versions, the sink deduplicates its writes.
  *
  * @param seeksBeginning whether the consumer continues at the oldest record if it seeks to an offset that has expired,
  *     which it does only if {@code auto.offset.reset} is earliest
@@ -20,9 +20,9 @@ public record CheckpointPolicy(Response response, boolean seeksBeginning, Option
     public static final CheckpointPolicy NONE = new CheckpointPolicy(Response.NONE, false, Optional.empty());
 
     public enum Response {
-        /** The sink has the producer's ids or versions, so it may read records again. */
+        /** The sink has the producer's IDs or versions, so it may read records again. */
         READ_AGAIN,
-        /** The sink's ids or versions are offsets, so it would drop new events. */
+        /** The sink's IDs or versions are offsets, so it would drop new events. */
         STOP,
         /** The sink neither drops records because of their offsets, nor may it read them again on a suspicion. */
         NONE
@@ -30,7 +30,7 @@ public record CheckpointPolicy(Response response, boolean seeksBeginning, Option
 
     public static CheckpointPolicy of(JdbcSinkConfig config) {
         boolean claims = config.claims().isPresent();
-        // The offsets of a dead letter queue are not part of any id or version, and an operator chooses what to
+        // The offsets of a dead letter queue are not part of any ID or version, and an operator chooses what to
         // redrive.
         if (config.offsets().isEmpty() || config.redrives() || !config.recognisesRepeats()) {
             return NONE;

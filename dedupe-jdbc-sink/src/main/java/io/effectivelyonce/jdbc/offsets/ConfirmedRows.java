@@ -13,18 +13,18 @@ import java.util.TreeMap;
 
 /**
  * Plans the values that one assignment of a partition writes to the offsets table, and remembers those whose COMMIT has
- * succeeded. If a later transaction finds less in a row, the database has lost commits, as in a failover.
+ * succeeded. If a later transaction finds a lower value in a row, the database has lost commits, as in a failover.
  *
- * <p>That works only if each transaction raises a row. Usually that is the <em>partition's row</em>, which gets the
- * <em>safe offset</em>: the offset below which all records have their outcome. Where that row may not rise, a counter
- * row ({@link OffsetUpdate}) rises instead. For example:
+ * <p>That works only if each transaction increases the value of some row. Usually that is the <em>partition's row</em>,
+ * which gets the <em>safe offset</em>: the offset below which all records have their outcome. If that row must not
+ * advance, a counter row ({@link OffsetUpdate}) is increased instead. For example:
  *
  * <ul>
- *   <li>The partition's row has 100, and records 100 to 109 are written. The row rises to 110.
+ *   <li>The partition's row has 100, and records 100 to 109 are written. The row advances to 110.
  *   <li>Record 100 still waits for its dead letter, and 101 to 109 are written. The partition's row stays at 100, so a
- *       <em>writer's row</em> rises. Each of the task's writer threads has one. The first writer stores the offsets
- *       ({@link #write}), and the others only raise their own row ({@link #raise}).
- *   <li>The partition's row has 100, and a replay writes new events at 40 to 49. The <em>replay row</em> rises.
+ *       <em>writer's row</em> is increased. Each of the task's writer threads has one. The first writer stores the
+ *       offsets ({@link #write}), and the others only raise their own row ({@link #raise}).
+ *   <li>The partition's row has 100, and a replay writes new events at 40 to 49. The <em>replay row</em> is increased.
  * </ul>
  *
  * <p>{@link JdbcOffsetStore} calls this class under its lock. The methods follow the steps of a transaction: plan the
@@ -45,7 +45,7 @@ final class ConfirmedRows {
 
     /** Says what the value in a row of the offsets table shows about lost commits. */
     enum RowCheck {
-        /** The row gives no sign that commits were lost. */
+        /** The row shows no sign that commits were lost. */
         AS_EXPECTED,
         /**
          * The row is the partition's row, never a counter row, and this task has not written it yet. So it can only be
@@ -226,7 +226,7 @@ final class ConfirmedRows {
     }
 
     /**
-     * Returns the highest safe offset that was committed, or nothing before the first one. In a replay it rises
+     * Returns the highest safe offset that was committed, or nothing before the first one. In a replay it advances
      * although the partition's row isn't written.
      */
     OptionalLong confirmed() {

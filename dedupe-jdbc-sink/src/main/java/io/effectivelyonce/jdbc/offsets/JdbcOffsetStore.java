@@ -25,9 +25,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Tracks the offsets that are to be stored in the database, and has a partition read again (a {@link Rewind}) if the
- * stored offsets can't be trusted. The task's thread reports its offsets, and the writer threads store them. The class
- * is thread-safe.
+ * Tracks the offsets that are to be stored in the database, and requests a {@link Rewind} of a partition if the stored
+ * offsets can't be trusted. The task's thread reports its offsets, and the writer threads store them. The class is
+ * thread-safe.
  *
  * <p>Each transaction writes the offsets that are safe once it is committed, and reads the previous ones in the same
  * round trip. If it finds 100 where this task has committed 120, commits were lost, and the task reads again from 100.
@@ -39,7 +39,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * <p>A task can have several writers. Only the first stores offsets, and each of the others raises its own counter row.
  *
  * <p>A transaction has these steps. For steps 2 and 3, the writer calls the methods of the same names on the
- * {@link OffsetUpdates} from step 1, which hand over to this class.
+ * {@link OffsetUpdates} from step 1, which delegate to this class.
  *
  * <ol>
  *   <li>{@link #updatesFor} plans the rows of the offsets table to write and check. The other writers call
@@ -218,8 +218,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 continue;
             }
             if (!ofPartition.isEmpty() || partition.hasAdvanced()) {
-                // safeAfter is the offset below which every record has its outcome once these are committed.
-                // write() plans that offset, a counter row if the offset may not rise, and checks of the other rows.
+                // safeAfter is the offset below which every record has its outcome once these are committed. write()
+                // plans that offset, a counter row if the offset must not advance, and checks of the other rows.
                 updates.addAll(
                         partition.rows().write(ofPartition, partition.records().safeAfter(ofPartition)));
                 // The checkpoint for that offset is the last record read below it, with the newest timestamp so far.

@@ -16,11 +16,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A partition's <em>offset row</em> in the offsets table holds its <em>stored offset</em>. A transaction with new
  * events that doesn't raise that row, as in a replay of records below it, raises a counter row ({@link OffsetUpdate})
- * instead, so that its loss shows too. In each of these cases, a task at offset 120 goes back (a {@link Rewind}) to the
- * stored offset 100:
+ * instead, so that its loss is detectable too. In each of these cases, a task at offset 120 goes back (a
+ * {@link Rewind}) to the stored offset 100:
  *
  * <ul>
- *   <li>{@link #loss}: a row has less than this task has committed to it.
+ *   <li>{@link #loss}: a row has a lower value than this task has committed to it.
  *   <li>{@link #checkFirstRead}: the task has just begun at 120. The gap may have no records, because of transactions,
  *       compaction, retention or transforms. So the task reads the gap once, and only a record in it proves a loss.
  *   <li>{@link #afterOtherTask}: another task has raised a counter row, which could hide a loss.
@@ -191,8 +191,8 @@ final class LostCommitDetector {
     }
 
     /**
-     * Logs that a partition had no stored offset. The sink can't tell a loss of all commits from a takeover of another
-     * sink's position, so the operator has to judge.
+     * Logs that a partition had no stored offset. The sink can't distinguish a loss of all commits from a takeover of
+     * another sink's position, so the operator has to judge.
      */
     static void logBeginWithoutRow(TopicPartition partition, long begin) {
         if (begin > 0) {

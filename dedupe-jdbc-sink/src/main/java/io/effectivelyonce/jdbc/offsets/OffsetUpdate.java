@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>Usually the row holds a partition's offset. If that row already has a higher offset than the new events, as after
  * a topic was recreated, it can't show that commits were lost. The transaction then raises a <em>counter row</em>,
- * whose value is taken from the clock and rises with each transaction. Each writer also has a counter row, which it
+ * whose value is taken from the clock and increases with each transaction. Each writer also has a counter row, which it
  * raises when the stored offset doesn't cover its records, because an earlier record has no outcome yet or another
  * writer stores the offset.
  *

@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * The rows of the offsets table that one transaction writes and checks, together with the values that those rows had
- * before. This class holds the data, and {@link JdbcOffsetStore}, which outlives the transaction, judges it.
+ * before. This class holds the data, and {@link JdbcOffsetStore}, which outlives the transaction, evaluates it.
  *
  * <p>A row holds one number. Its name is a {@link TopicPartition} whose topic may have a suffix, so variables of that
  * type are called {@code row} or {@code partition}. For example, a partition of {@code orders} has these rows:
@@ -150,8 +150,8 @@ public final class OffsetUpdates {
     }
 
     /**
-     * Rejects the transaction if a row is gone that no failover would have lost. The events may still have their
-     * effects then, so the rewind of {@link #verify} could apply them twice.
+     * Rejects the transaction if a row is gone that no failover would have lost. The events' changes may still be in
+     * the database then, so the rewind of {@link #verify} could apply them twice.
      */
     public void requireEstablishedRows() throws DatabaseException {
         List<TopicPartition> gone = establishedRows.stream()
@@ -212,7 +212,7 @@ public final class OffsetUpdates {
     /**
      * Makes sure that the offsets table would reveal it if a failover lost this transaction. It wouldn't if a row is
      * already above new events, as after a topic was recreated. The transaction is then repeated with a counter row,
-     * whose value rises with each transaction.
+     * whose value increases with each transaction.
      *
      * @param newEvents supplies the new events; it is called only if a stored offset is ahead of this task
      */

@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>Counter rows show lost commits ({@link OffsetUpdate}).
  *   <li>Two rows make up the checkpoint ({@link StoredCheckpoint}).
- *   <li>Two <em>write-once rows</em> say where the consumer began ({@link PartitionStarts}).
+ *   <li>Two <em>write-once rows</em> record where the consumer began ({@link PartitionStarts}).
  *   <li>Further rows have the options with which the consumer reads the topic ({@link OptionRows}).
- *   <li>A row shows that the consumer has held a key of the partition ({@link #storeHold}).
+ *   <li>A row shows that the consumer has blocked a key in the partition ({@link #storeHold}).
  *   <li>Two rows show that it has used the claims table ({@link #storeClaimed}) and the table of deleted rows.
  * </ul>
  */
@@ -124,7 +124,7 @@ public abstract class OffsetsTable extends PluginTable {
         return () -> table.isPresent() && table.get().knowsConsumer(connection);
     }
 
-    /** Returns a test for whether the offsets table shows that the consumer has ever held a key. */
+    /** Returns a test for whether the offsets table shows that the consumer has ever blocked a key. */
     public static Traces tracesOfHolds(Connection connection, Optional<OffsetsTable> table) {
         return tracesOf(HELD, connection, table);
     }
@@ -227,7 +227,7 @@ public abstract class OffsetsTable extends PluginTable {
      * offset. All changes are made in one transaction, which the caller ends. Does nothing if the table doesn't exist.
      *
      * <p>It also clears the checkpoint, so that a replay doesn't look like a move to another cluster. With offsets as
-     * ids or versions, the checkpoint stays.
+     * IDs or versions, the checkpoint stays.
      */
     public void alter(Connection connection, Map<TopicPartition, Long> offsets, CheckpointPolicy policy)
             throws SQLException {
@@ -255,9 +255,8 @@ public abstract class OffsetsTable extends PluginTable {
                         entry.getValue());
             }
             // A replay may deliver records that the sink has never seen. They could contradict the checkpoint, and a
-            // scan
-            // would then apply records from before the operator's offset. A sink that stops never scans, and keeps its
-            // checkpoint, because its IDs or versions remain.
+            // scan would then apply records from before the operator's offset. A sink that fails on a contradiction
+            // never scans, and keeps its checkpoint, because its IDs or versions remain.
             if (policy.readsAgain()) {
                 clearCheckpoint(connection, partition);
                 if (!removed && before != null && entry.getValue() > before.offset()) {
@@ -269,7 +268,7 @@ public abstract class OffsetsTable extends PluginTable {
 
     /**
      * The task can't go back to check whether this is a skip or a translation. The worker's converter would read the
-     * skipped records again, and might stop at them.
+     * skipped records again, and might fail on them.
      */
     private static void logSkip(TopicPartition partition, Start before, long offset) {
         LOG.info(

@@ -21,8 +21,9 @@ import org.apache.kafka.common.TopicPartition;
  * name=shop&pk.fields=id (text 4711)    0          0            the first part of that text
  * }</pre>
  *
- * <p>The key of the first row lets only one of two connectors be the first. The rows of a text never change, and all
- * topics with that text share them. The caller begins and ends the transactions.
+ * <p>If two connectors store their options simultaneously, the primary key of the first row lets only one succeed. The
+ * rows that hold the options text never change, and all topics with the same text share them. The caller begins and
+ * ends the transactions.
  */
 public final class OptionRows {
     static final String OPTIONS = " (options)";
@@ -45,7 +46,7 @@ public final class OptionRows {
         return Optional.of(text(hash.offset()));
     }
 
-    /** Returns the texts of all topics, as far as they bind the sink. */
+    /** Returns the stored options text of every topic, as far as it binds the sink. */
     Map<String, String> readAll() throws SQLException {
         Map<Long, String> byHash = new HashMap<>();
         Map<String, String> byTopic = new HashMap<>();

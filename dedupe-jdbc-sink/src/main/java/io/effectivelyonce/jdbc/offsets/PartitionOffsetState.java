@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 
-/** What the offset store knows about one assignment, so each rewind resets it. */
+/** The offset store's state for one assignment of a partition. Each rewind resets it. */
 record PartitionOffsetState<E>(
         PartitionAssignment assignment,
         UncommittedRecords<E> records,

@@ -29,7 +29,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *   <li>{@code TOPIC (claims begin)}: the first offset that the consumer read, and when. Another sink may have applied
  *       the records below. Without this row, the claims cover the whole partition.
  *   <li>{@code TOPIC (first record)}: the offset and the timestamp of one record, by which a recreated topic is
- *       recognised.
+ *       detected.
  * </ul>
  *
  * <p>Only the first transaction with records of an assignment reads these rows. Each writer has one instance, and calls
@@ -162,7 +162,7 @@ public final class PartitionStarts {
 
     /**
      * Returns where and when the partition's claims begin if the record lies before that offset. A record that was
-     * created after the claims began belongs to a recreated topic, and gives no result. The timestamp of a dead letter
+     * created after the claims began belongs to a recreated topic, and yields no result. The timestamp of a dead letter
      * queue doesn't show when a record was created.
      */
     public Optional<Start> claimsBeginAfter(SinkRecord record) {

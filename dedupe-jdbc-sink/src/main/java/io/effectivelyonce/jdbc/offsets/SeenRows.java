@@ -8,11 +8,11 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Knows which partitions' rows a task has seen in the offsets table for a minute. A failover loses only recent commits,
- * so it doesn't explain the loss of such an established row. An outage doesn't count towards the minute, unless the row
- * is still there afterwards.
+ * Tracks which partition rows of the offsets table are <em>established</em>, meaning that the task has seen them for at
+ * least a minute. A failover loses only recent commits, so it can't explain the loss of an established row. An outage
+ * doesn't count towards the minute, unless the row is still there afterwards.
  *
- * <p>This knowledge outlasts a rebalance, but not the task, because Connect stops the tasks before it resets offsets.
+ * <p>This state survives a rebalance, but not a task restart, because Connect stops the tasks before it resets offsets.
  * {@link JdbcOffsetStore} calls this class under its lock. Times are nanoseconds of the monotonic clock.
  */
 final class SeenRows {

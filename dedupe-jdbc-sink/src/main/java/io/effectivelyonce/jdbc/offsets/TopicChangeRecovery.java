@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>For example, the sink has read up to record 99, and the newest timestamp was 12:00. The {@link StoredCheckpoint}
  * then has the stored offset 100 and a checkpoint at 99, which a record at offset 40 from 15:00 contradicts. If the
- * sink's ids or versions are offsets, it stops, and this class only preserves the checkpoint. Otherwise:
+ * sink's IDs or versions are offsets, the task fails, and this class only preserves the checkpoint. Otherwise:
  *
  * <ol>
  *   <li>The contradiction is a <em>suspicion</em>. The task requests a {@link Rewind}, and rolls its transaction back.
@@ -138,7 +138,7 @@ final class TopicChangeRecovery {
     private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredCheckpoint stored) {
         for (OffsetCheckpoint checkpoint : stored.checkpoints()) {
             if (checkpoint.to() > partition.checkpointState().keptUpTo && partition.contradicts(checkpoint)) {
-                // This offset is -1 in a new assignment, and only rises.
+                // This offset is -1 in a new assignment, and only increases.
                 partition.checkpointState().keptUpTo = checkpoint.to();
                 return Decision.REPEAT;
             }

@@ -8,7 +8,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Tracks the records of one assignment that no transaction has committed, and so knows which offset may be stored. */
+/**
+ * Tracks the records of one assignment that no transaction has committed, and derives the offset that may be stored.
+ */
 final class UncommittedRecords<E> {
 
     /** The records are in offset order. An invalid record stays until the task reports its outcome. */

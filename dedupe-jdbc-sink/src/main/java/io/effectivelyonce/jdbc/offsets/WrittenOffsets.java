@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Tells from the offsets table which offsets of a partition may have become the versions of rows. It works in the
+ * Determines from the offsets table which offsets of a partition may have been written as row versions. It works in the
  * current transaction.
  */
 public final class WrittenOffsets {
@@ -33,7 +33,7 @@ public final class WrittenOffsets {
      *
      * @param unwrittenFrom the consumer has written no record from this offset on
      * @param storedUntil the consumer has written the records below this offset, and perhaps some more
-     * @param movedKey where the consumer has stopped at a key that has moved to the partition
+     * @param movedKey where the consumer has failed on a key that has moved to the partition
      */
     public record Own(long unwrittenFrom, long storedUntil, OptionalLong movedKey) {}
 
@@ -89,7 +89,7 @@ public final class WrittenOffsets {
         return Math.max(rows.getOrDefault(StoredCheckpoint.UNTIL, 0L), rows.getOrDefault("", 0L));
     }
 
-    /** Returns whether a task of this consumer has stopped at a moved key in any partition of the topic. */
+    /** Returns whether a task of this consumer has failed on a moved key in any partition of the topic. */
     public boolean hasMovedKey(String topic) throws SQLException {
         return table.starts(connection).read(MOVED_KEY).keySet().stream()
                 .anyMatch(partition -> partition.topic().equals(topic));

@@ -69,7 +69,7 @@ import org.postgresql.PGStatement;
  * }</pre>
  *
  * <p>The end of the message commits the last transaction. That commit flushes the write-ahead log, with all earlier
- * commits, and waits for a synchronous standby. Even an offset that doesn't rise locks its row, and that lock causes
+ * commits, and waits for a synchronous standby. Even an offset that doesn't advance locks its row, and that lock causes
  * the flush too. If the events may send notifications, each event's own commit waits for the flush instead.
  *
  * <p>After a failure, the sink has to find out which events were committed. Their claims show that. A sink without

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 
 /**
  * Keeps {@code session_replication_role} at {@code replica} between the sink's transactions. PostgreSQL discards all
- * plans whenever that setting changes, so a transaction that changed it only for itself would plan everything again.
+ * plans whenever that setting changes, so a transaction that set it locally would have to plan every statement again.
  *
  * @param beforeLoop the PL/pgSQL that the commit loop runs and commits before its first event
  * @param afterLoop the PL/pgSQL that the commit loop runs in its last transaction

@@ -8,8 +8,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Finds the columns of a violated NOT NULL or unique constraint, and checks whether the event gives a value to any of
- * them. If it gives none, the table's defaults have caused the error, and the record is not at fault.
+ * Finds the columns of a violated NOT NULL or unique constraint, and checks whether the event supplies a value for any
+ * of them. If it supplies none, the table's defaults have caused the error, and the record is not at fault.
  */
 record ViolatedColumns(Change change) {
     /**

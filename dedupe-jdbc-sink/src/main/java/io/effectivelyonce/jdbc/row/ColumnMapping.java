@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Says which fields of a record's value are written to which columns. That depends only on names, so consecutive
- * records with the same fields share one mapping.
+ * Maps the fields of a record's value to columns. That depends only on names, so consecutive records with the same
+ * fields share one mapping.
  *
  * @param keyNames the names of the key columns
  * @param fieldNames the names of all fields of the value

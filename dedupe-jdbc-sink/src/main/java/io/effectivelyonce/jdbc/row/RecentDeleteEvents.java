@@ -5,7 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Remembers the Kafka keys of the latest delete events, to recognize the tombstones that only follow them. */
+/**
+ * Remembers the Kafka keys of the latest delete events, to recognise the tombstones that merely follow those events.
+ */
 final class RecentDeleteEvents {
     /** A tombstone follows its event closely, so only this many of the latest events are remembered. */
     private static final int MAX_KEYS = 10_000;

@@ -116,8 +116,8 @@ public final class RowChangeConverter {
     }
 
     /**
-     * Returns whether the record is a captured row of another table. A sink with offsets as versions is taken for a
-     * copy.
+     * Returns whether the record is a captured row of another table. A sink with offsets as versions is assumed to be a
+     * CDC replica.
      */
     private boolean isFromSourceTable(SinkRecord record) {
         return record.value() instanceof Struct && (config.offsetsAreVersions() || isOfDebezium(record));

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.row;
 import io.effectivelyonce.core.config.Misspellings;
 import java.util.Locale;
 
-/** Compares the names of fields and columns, to find two that are meant as one. */
+/** Compares the names of fields and columns, to find different spellings of the same name. */
 public final class SimilarNames {
     /** Shorter words, such as name and game, often differ in only one letter. */
     private static final int MIN_MISSPELT_LENGTH = 5;

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.sharing;
 
 /**
- * Says how a writer tries to write its next records.
+ * Describes how a writer tries to write its next records.
  *
  * @param size how many records are written; 0 if only offsets are stored
  * @param takesTurn whether the writer first waits for those writers of the same consumer that take turns too

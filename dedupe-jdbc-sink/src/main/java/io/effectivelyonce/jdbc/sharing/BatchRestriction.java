@@ -37,7 +37,7 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
         EVENT_ORDER
     }
 
-    /** Decides which advice the log gives. */
+    /** Decides which advice the log shows. */
     public enum Cause {
         /** A trigger of PostgreSQL, which could notice that events share a transaction. */
         TRIGGER,

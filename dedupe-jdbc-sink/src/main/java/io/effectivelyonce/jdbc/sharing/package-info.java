@@ -1,5 +1,5 @@
 /**
- * Describes how far the events of a batch must be kept apart to get the same result as one by one. Each dialect finds
- * out which restriction its statements need.
+ * Describes how far the events of a batch must be isolated from each other to get the same result as writing them one
+ * by one. Each dialect determines which restriction its statements need.
  */
 package io.effectivelyonce.jdbc.sharing;

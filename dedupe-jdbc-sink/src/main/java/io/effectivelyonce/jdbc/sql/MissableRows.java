@@ -32,7 +32,7 @@ public final class MissableRows {
         return query.contains("FROM") || (query.has(values, "SELECT") && dependsOnRow(query.from(values)));
     }
 
-    /** NOT EXISTS doesn't count, because it prevents an effect only if its row is there. */
+    /** NOT EXISTS doesn't count, because it prevents a write only if its row is there. */
     private static boolean dependsOnRow(Expression select) {
         Expression query = select.part(0, select.find("ON", "RETURNING"));
         return query.contains("WHERE")

@@ -8,8 +8,8 @@ import io.effectivelyonce.sql.Token;
 import java.util.Arrays;
 
 /**
- * Says where the value of a named parameter comes from. A bare {@code :name} is a field of the record value, unless the
- * name is the root of a selector, such as {@code key} or {@code topic}.
+ * Identifies where the value of a named parameter comes from. A bare {@code :name} is a field of the record value,
+ * unless the name is the root of a selector, such as {@code key} or {@code topic}.
  */
 public sealed interface NamedParameter {
 
@@ -93,7 +93,7 @@ public sealed interface NamedParameter {
         return Arrays.stream(SelectorRoot.values()).anyMatch(root -> root.word().equals(word));
     }
 
-    /** Parses the token of a parameter. An error names the token's position in the statement. */
+    /** Parses the token of a parameter. An error reports the token's position in the statement. */
     static NamedParameter of(Token token) {
         int position = token.position();
         String text = token.source().substring(1);

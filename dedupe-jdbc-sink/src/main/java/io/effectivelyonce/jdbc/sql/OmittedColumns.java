@@ -4,12 +4,13 @@ import io.effectivelyonce.sql.Expression;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Finds the columns to which an INSERT gives no value. */
+/** Finds the columns for which an INSERT supplies no value. */
 public final class OmittedColumns {
     private OmittedColumns() {}
 
     /**
-     * Returns true only if it is certain that the statement inserts into the table and gives no value to the column.
+     * Returns true only if it is certain that the statement inserts into the table and supplies no value for the
+     * column.
      *
      * @param position the column's position in the table, from 1
      */

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The place of one parameter in a statement. Only the text is read, so the answers hold for both databases. Each method
- * recognises a few plain forms, and answers no for all others.
+ * The place of one parameter in a statement. Only the text is read, so the results apply to both databases. Each method
+ * recognises a few plain forms, and returns a negative result for all others.
  *
- * <p>A position is the index of a token. {@code statement.has(index, words)} tells whether that token is one of the
+ * <p>A position is the index of a token. {@code statement.has(index, words)} returns whether that token is one of the
  * words, and is false outside of the statement. Each character of an operator is a token, except in {@code ::}, so an
  * operator's length is also its number of tokens.
  */

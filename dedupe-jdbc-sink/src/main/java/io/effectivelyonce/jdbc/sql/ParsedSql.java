@@ -164,7 +164,7 @@ public final class ParsedSql {
         for (int at = 0; at < all.size(); at++) {
             Token token = tokens().get(at);
             if (token.isParameter()) {
-                // Without a space, the driver would take the parameter for a part of the operator ? after it.
+                // Without a space, the driver would parse the parameter as part of the operator ? after it.
                 boolean touchesOperator =
                         all.has(at + 1, "?") && tokens().get(at + 1).gap().isEmpty();
                 replacements.put(token, touchesOperator ? "? " : "?");

@@ -6,7 +6,8 @@ import io.effectivelyonce.sql.SqlSyntaxException;
 import java.util.stream.IntStream;
 
 /**
- * What the tokens of a statement show of its effect. Unlike {@link TableStatement}, this takes every form of statement.
+ * Describes a statement's effect, as far as its tokens reveal it. Unlike {@link TableStatement}, this class accepts
+ * every form of statement.
  */
 public final class StatementEffect {
     private StatementEffect() {}
@@ -19,7 +20,7 @@ public final class StatementEffect {
         try {
             ParsedSql sql = ParsedSql.parse(text, syntax);
             Expression all = sql.expression();
-            // A row that is found by the event's id belongs to that event alone.
+            // A row that is found by the event's ID belongs to that event alone.
             return !sql.bindsEventId() && (all.has(0, "DELETE") || setsOnlyNewValues(all));
         } catch (SqlSyntaxException e) {
             return false;

@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Knows for each token of a statement the parentheses and the clause in which it stands. One pass finds all of that, so
- * the time to look at all parameters is proportional to the statement's length.
+ * Maps each token of a statement to its enclosing parentheses and clause. This takes a single pass, so examining all
+ * parameters is linear in the statement's length.
  */
 final class StatementOutline {
     /** Stands for the index of a token that doesn't exist. */
@@ -129,7 +129,7 @@ final class StatementOutline {
         return statement.has(clauses[index], keywords);
     }
 
-    /** Returns whether the token is the equals sign that gives a column its new value. */
+    /** Returns whether the token is the equals sign that assigns a column its new value. */
     boolean isAssignment(int index) {
         return index >= 0 && assignments[index];
     }

@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A parsed statement that names one table and has no subquery: an INSERT of one row of VALUES, an UPDATE or a DELETE.
+ * A parsed statement that references one table and has no subquery: an INSERT of one row of VALUES, an UPDATE or a
+ * DELETE.
  *
  * @param all the whole statement
  * @param table the table's name as it is written in the statement
@@ -74,7 +75,7 @@ public record TableStatement(
      * Returns the values of an INSERT by column, in the statement's order.
      *
      * @param tableColumns the table's columns in their order, which an INSERT without a list of columns fills. If they
-     *     are unknown, an empty list gives only the columns that the statement lists.
+     *     are unknown, an empty list yields only the columns that the statement lists.
      */
     public Map<String, Expression> inserted(Collection<String> tableColumns) {
         Map<String, Expression> values = new LinkedHashMap<>();

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A place where a statement names a table, as far as its text shows. The server reports only the first missing
+ * A place where a statement references a table, as far as its text shows. The server reports only the first missing
  * privilege, so validation finds the others from these uses. They never decide whether a statement is permitted.
  *
  * @param rest the tokens after the table's name

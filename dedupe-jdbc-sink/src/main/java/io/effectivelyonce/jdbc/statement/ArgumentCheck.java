@@ -3,8 +3,8 @@ package io.effectivelyonce.jdbc.statement;
 import io.effectivelyonce.sink.selector.SelectedValue;
 
 /**
- * Looks for a value that means something else in its parameter's place than it does in a Java application. The checks
- * are chosen when a session begins, so that a usual parameter costs a record nothing.
+ * Checks for an argument that means something different at its position in the statement than it would in a Java
+ * application. The checks are chosen when a session begins, so that an ordinary parameter adds no cost per record.
  */
 @FunctionalInterface
 public interface ArgumentCheck {

@@ -18,7 +18,7 @@ public final class DistinctKeyBatches {
     /**
      * Divides the rows into as few batches as possible. Rows with different keys may change their order.
      *
-     * @param key gives the key of a row, or null if the row can't conflict with another row
+     * @param key returns the key of a row, or null if the row can't conflict with another row
      */
     public static <R> List<List<R>> of(List<R> rows, Function<R, Object> key) {
         List<List<R>> batches = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class DistinctKeyBatches {
      * Divides the rows without changing their order. A batch ends before a row whose key it already has, and before a
      * row that is not {@code alike} the batch's first row.
      *
-     * @param key gives the key of a row, or null if the row can't conflict with another row
+     * @param key returns the key of a row, or null if the row can't conflict with another row
      */
     public static <R> List<List<R>> inOrder(List<R> rows, BiPredicate<R, R> alike, Function<R, Object> key) {
         List<List<R>> batches = new ArrayList<>();

@@ -28,7 +28,7 @@ public final class IncrementSums {
      * @param rows the arguments of each execution
      * @param scales for each parameter, the decimal places that an amount may have, or -1 if the parameter is not an
      *     amount
-     * @param key gives equal texts for executions that may change the same row
+     * @param key returns equal strings for executions that may change the same row
      */
     public static Optional<List<List<String>>> of(
             List<List<String>> rows, int[] scales, Function<List<String>, String> key) {

@@ -22,7 +22,7 @@ public record KeySort(List<Column> columns) {
     /**
      * Returns the rows in the order of their keys. Rows with equal keys keep their order.
      *
-     * @param value gives the encoded value of a row at a position
+     * @param value returns the encoded value of a row at a position
      */
     public <R> List<R> sorted(List<R> rows, BiFunction<R, Integer, String> value) {
         if (columns.isEmpty()) {

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Lets a list go only into an array, into JSON, or whole into a column. Anywhere else Spring and JPA would write each
- * of its elements, whereas the sink would bind its JSON text. So {@code sku not in (:skus)} would be true for every
- * row. The record is invalid, and the task goes on, because a producer may also have sent a list for a single value.
+ * Rejects a list argument unless it goes into an array, into JSON, or whole into a column. Anywhere else, Spring and
+ * JPA would expand the list into its elements, whereas the sink would bind its JSON text, so {@code sku not in (:skus)}
+ * would be true for every row. The error counts as an invalid record and the task continues, because a producer may
+ * simply have sent a list instead of a single value.
  */
 public final class ListCheck {
     /** In these lists, a parameter without a cast stands for several elements, even if each of them is JSON. */

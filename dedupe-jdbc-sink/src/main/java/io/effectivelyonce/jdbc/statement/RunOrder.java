@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Orders the statement executions of a batch, as the options {@code batch.order} and {@code order.by} demand. */
+/** Orders the statement executions of a batch, as the options {@code batch.order} and {@code order.by} require. */
 public final class RunOrder {
     private static final long MAX_REPEATED_BYTES = 4_000_000;
 
@@ -19,7 +19,7 @@ public final class RunOrder {
      * Returns the executions in the order in which they are sent. Every sort is stable, so executions with equal keys
      * stay in the order of their events.
      *
-     * @param sortTypes gives the types of a statement's {@code order.by}
+     * @param sortTypes returns the types of a statement's {@code order.by}
      */
     public static List<StatementRun> arranged(
             BatchOrder order, List<StatementRun> inEventOrder, Function<StatementConfig, List<KeyType>> sortTypes) {

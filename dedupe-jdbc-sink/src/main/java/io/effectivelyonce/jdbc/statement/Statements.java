@@ -13,7 +13,7 @@ public interface Statements {
      * Runs executions in the current transaction.
      *
      * @param alone whether the executions belong to a single event. Each is then sent exactly as it was configured, so
-     *     that an error names the statement that failed.
+     *     that an error identifies the statement that failed.
      */
     void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException;
 
@@ -31,8 +31,8 @@ public interface Statements {
     boolean isCurrent() throws DatabaseException;
 
     /**
-     * Returns whether the server may now give other types to the parameters of these executions. It must be called
-     * between transactions.
+     * Returns whether the server may now infer different types for the parameters of these executions. It must be
+     * called between transactions.
      */
     boolean altered(List<StatementRun> runs) throws DatabaseException;
 

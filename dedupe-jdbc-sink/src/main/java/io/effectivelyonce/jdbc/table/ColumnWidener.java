@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Widens a column of the target table when the source table sends values that no longer fit. If the sink may not alter
- * the table, the error gives the operator the ALTER TABLE statement.
+ * the table, the error includes the ALTER TABLE statement for the operator.
  */
 final class ColumnWidener {
     private static final Logger LOG = LoggerFactory.getLogger(ColumnWidener.class);
@@ -34,10 +34,7 @@ final class ColumnWidener {
     private final ColumnTypeRules rules;
     private final Set<String> warned = new HashSet<>();
 
-    /**
-     * The changes whose values don't fit but which are too old to be written, as in a replay after a column was
-     * narrowed.
-     */
+    /** The changes whose values don't fit but which are stale, as in a replay after a column was narrowed. */
     private final Set<RowChange> stale = Collections.newSetFromMap(new WeakHashMap<>());
 
     /**

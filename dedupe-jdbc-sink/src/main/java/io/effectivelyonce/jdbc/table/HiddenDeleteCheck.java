@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Fails the task if a row has outlasted its deletion. Row security makes the server skip a row without an error, unless
+ * Fails the task if a row still exists after it was deleted. With row security, the server silently skips a row unless
  * a policy allows the command for it.
  */
 final class HiddenDeleteCheck {

@@ -7,8 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Gives advice when a table or column is missing but exists under its name in lower case. PostgreSQL stores an unquoted
- * name such as {@code Orders} as {@code orders}, so the table isn't found under the name of the topic {@code Orders}.
+ * Suggests a fix when a table or column is missing but exists under its name in lower case. PostgreSQL stores an
+ * unquoted name such as {@code Orders} as {@code orders}, so the table isn't found under the name of the topic
+ * {@code Orders}.
  */
 final class LowerCaseNameHints {
     private LowerCaseNameHints() {}

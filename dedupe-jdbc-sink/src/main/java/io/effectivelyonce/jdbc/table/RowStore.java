@@ -49,7 +49,7 @@ public interface RowStore {
 
     /**
      * Returns whether the sink checks lengths and ranges when it encodes a value, instead of leaving that to the
-     * server. Such a check must not reject a change that is too old to be written.
+     * server. Such a check must not reject a stale change.
      */
     default boolean encodingChecksLimits() {
         return false;

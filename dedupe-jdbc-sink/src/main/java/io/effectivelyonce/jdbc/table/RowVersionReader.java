@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Tells the CLI what the version of a change's row shows about that change, without writing, locking or altering
- * anything.
+ * Compares a change with the stored version of its row for the CLI, without writing, locking or altering anything.
  *
- * <p>{@code Higher} means that the change is stale, and {@code NotHigher} that nothing shows that. {@code Cleared}
- * means that the row has no usable version, and {@code MayBeDeleted} that it is missing without a stored deletion.
+ * <p>{@code Higher} means that the change is stale, and {@code NotHigher} that there is no evidence of staleness.
+ * {@code Cleared} means that the row has no usable version, and {@code MayBeDeleted} that it is missing without a
+ * stored deletion.
  */
 public final class RowVersionReader {
     private static final int KEYS_PER_QUERY = 500;

@@ -29,7 +29,7 @@ import java.util.Set;
  * a trigger. So a difference leads to a second attempt, which compares only before its write:
  *
  * <ul>
- *   <li>If the difference has outlasted the rollback, it is a migration, and the table is read again.
+ *   <li>If the difference persists after the rollback, it is a migration, and the table is read again.
  *   <li>Otherwise it was the event's own work, and the event commits.
  * </ul>
  */

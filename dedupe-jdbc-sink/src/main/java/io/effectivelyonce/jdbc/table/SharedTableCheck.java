@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Fails the task if a topic of another task has the same table as a topic of this task, because their names were
+ * Fails the task if a topic of another task maps to the same table as a topic of this task, because their names were
  * shortened. The rows of the two topics would overwrite each other.
  */
 public final class SharedTableCheck {

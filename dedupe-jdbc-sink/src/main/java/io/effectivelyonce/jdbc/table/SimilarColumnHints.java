@@ -7,7 +7,7 @@ import io.effectivelyonce.jdbc.row.SimilarNames;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Gives advice when a field has no column, but a column has a similar name, as first_name has for firstName. */
+/** Suggests a fix when a field has no column, but a column has a similar name, as first_name has for firstName. */
 final class SimilarColumnHints {
     private SimilarColumnHints() {}
 
@@ -22,7 +22,7 @@ final class SimilarColumnHints {
     /**
      * Returns the reason not to add a column for a field, if the table has that column in another spelling.
      *
-     * @param unwritten tells the columns that the field's record doesn't write
+     * @param unwritten identifies the columns that the field's record doesn't write
      */
     static Optional<String> problemOfTwin(
             TableName name, TableDefinition table, String field, Predicate<String> unwritten) {

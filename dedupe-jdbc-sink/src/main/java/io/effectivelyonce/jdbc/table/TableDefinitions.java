@@ -348,7 +348,7 @@ public final class TableDefinitions {
         }
     }
 
-    /** Returns whether this change gives the column no value. */
+    /** Returns whether this change supplies no value for the column. */
     private boolean isUnwritten(String column, RowChange change) {
         Set<String> written = new HashSet<>(change.columnNames());
         written.addAll(config.ownColumns());

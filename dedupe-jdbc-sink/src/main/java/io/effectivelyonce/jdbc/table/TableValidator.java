@@ -42,7 +42,7 @@ public final class TableValidator {
      * known yet.
      */
     public static List<TableName> tables(TableConfig config) {
-        // A constant name gives the same table for any topic.
+        // A constant name yields the same table for any topic.
         List<String> topics = config.tables().constant() ? List.of("topic") : config.topics();
         return topics.stream().map(config.tables()::of).distinct().toList();
     }

@@ -239,7 +239,7 @@ public final class TableWriter {
      * Writes the changes, with the same result as if they were written one by one in their order.
      *
      * @return the outcome of each change
-     * @throws DatabaseException if the server refuses a write, or another session changed the same rows
+     * @throws DatabaseException if the server rejects a write, or another session changed the same rows
      * @throws RecordException if a record is invalid
      */
     public List<Outcome> write(List<RowChange> changes) throws DatabaseException {
@@ -263,7 +263,7 @@ public final class TableWriter {
                 if (changes.size() > 1 || !(store.encodingChecksLimits() || change.fromSourceTable())) {
                     throw error;
                 }
-                // A value that doesn't fit its column is no error if the change is too old to be written.
+                // A value that doesn't fit its column isn't an error if the change is stale.
                 return List.of(context.outcomeIfDropped(table, change).orElseThrow(() -> error));
             }
         }

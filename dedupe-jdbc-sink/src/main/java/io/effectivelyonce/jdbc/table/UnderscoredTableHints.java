@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives advice when a table is missing but exists under the name that Debezium's sink gives it, with underscores for
- * the topic's dots. The usual fixes would then create a second table, and leave the rows of the first one behind.
+ * Suggests a fix when a table is missing but exists under the name that Debezium's sink uses, with underscores for the
+ * topic's dots. The usual fixes would then create a second table, and leave the rows of the first one behind.
  */
 final class UnderscoredTableHints {
     private static final Logger LOG = LoggerFactory.getLogger(UnderscoredTableHints.class);

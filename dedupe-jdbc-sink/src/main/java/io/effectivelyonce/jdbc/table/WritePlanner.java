@@ -31,8 +31,8 @@ public final class WritePlanner {
     /**
      * A planned write, with the change that it comes from.
      *
-     * @param key identifies the row: its {@link RowState#rowNumber} if the row was read, and otherwise the texts of its
-     *     key
+     * @param key identifies the row: its {@link RowState#rowNumber} if the row was read, and otherwise its key values
+     *     as strings
      */
     public record Step(EncodedChange row, Object key, RowWrite write) {
         public boolean hasFormOf(Step other) {

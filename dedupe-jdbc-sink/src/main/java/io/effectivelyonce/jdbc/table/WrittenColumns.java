@@ -31,7 +31,7 @@ public final class WrittenColumns {
         this.versionAndFlag = config.ownColumns();
     }
 
-    /** Counts these columns as changed, because an update gives them their defaults if its record lacks them. */
+    /** Counts these columns as changed, because an update resets them to their defaults if its record lacks them. */
     void addDefaulted(Collection<String> columns) {
         changed.addAll(columns);
     }

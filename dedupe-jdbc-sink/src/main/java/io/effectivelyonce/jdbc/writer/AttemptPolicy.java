@@ -11,7 +11,7 @@ final class AttemptPolicy {
     /**
      * Describes the records that are next in a writer's batch.
      *
-     * @param commitOf gives, for the position of a record, the kind of commit that the record itself needs
+     * @param commitOf returns, for the position of a record, the kind of commit that the record itself needs
      */
     record Records(int count, IntFunction<CommitKind> commitOf) {}
 

@@ -45,7 +45,7 @@ final class BatchQueue {
      * Waits for the next batch. Returns an empty batch if the writer has other work first, or if the queue has been
      * closed.
      *
-     * @param nextWrite gives the time until the writer has work that needs no new records; it is called again after
+     * @param nextWrite returns the time until the writer has work that needs no new records; it is called again after
      *     each {@link #wakeUp()}
      */
     List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextWrite) throws InterruptedException {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Prevents a COMMIT with records of partitions that were revoked from this task. A rebalance can wait for a COMMIT that
+ * Prevents a COMMIT of records from partitions that were revoked from this task. A rebalance can wait for a COMMIT that
  * had already started.
  *
  * <p>The task's thread marks a partition as revoked before it calls this class, so a transaction that enters afterwards

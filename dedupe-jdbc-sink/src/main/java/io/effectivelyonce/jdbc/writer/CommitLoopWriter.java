@@ -166,9 +166,9 @@ final class CommitLoopWriter {
     }
 
     /**
-     * Rolls back unless the message has succeeded. If the rollback fails, the loop is cancelled, or the next message
-     * would wait for an event that hangs. Unlike a COMMIT, the loop may be cancelled, because the next message makes
-     * its commits durable.
+     * Rolls back unless the message has succeeded. If the rollback fails, the loop is cancelled. Otherwise the next
+     * message would wait for an event that hangs. Unlike a COMMIT, the loop may be cancelled, because the next message
+     * makes its commits durable.
      */
     private void endTransaction(WriteSession session, boolean succeeded) {
         transactions.end(session, /* committing= */ false, succeeded);
@@ -333,7 +333,7 @@ final class CommitLoopWriter {
             endRecoveryAndWriteAloneNext(records.get(confirmed));
         }
         messageSize = nextMessageSize(confirmed, records.size());
-        // This comes before afterCommit and the caller, which take these offsets for the stored ones.
+        // This comes before afterCommit and the caller, which treat these offsets as stored.
         offsets.stopBefore(records.subList(confirmed, records.size()));
         List<WriteResult<JdbcEvent>> results = records.subList(0, confirmed).stream()
                 .map(message.results()::get)

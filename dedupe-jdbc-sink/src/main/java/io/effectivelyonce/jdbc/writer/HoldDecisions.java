@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides, in one transaction, what becomes of the records whose keys are held or about to be held. {@link #decide} has
- * the whole rule. Nothing is final before the transaction has committed.
+ * Decides, in one transaction, what happens to the records whose keys are blocked or about to be blocked.
+ * {@link #decide} contains the whole rule. Nothing is final before the transaction has committed.
  *
  * <p>The decisions assume that each record which may be written will be written. So the writer must ask again after a
  * failure.
@@ -147,7 +147,7 @@ final class HoldDecisions {
         return freeKeys;
     }
 
-    /** Returns how many of the candidates' keys were found held, or are held now. */
+    /** Returns how many of the candidates' keys were already blocked, or are blocked now. */
     int heldKeys() {
         return keys.size() - freeKeys.size();
     }
@@ -156,7 +156,7 @@ final class HoldDecisions {
         return hasReachedLimit;
     }
 
-    /** Each record can release a row of its key, so one more row is needed to see whether the key stays held. */
+    /** Each record can release a row of its key, so one more row is needed to see whether the key stays blocked. */
     private static List<Lookup> lookups(List<Candidate> candidates) {
         Map<HeldKey, LongSummaryStatistics> offsets = candidates.stream()
                 .collect(Collectors.groupingBy(
@@ -210,7 +210,7 @@ final class HoldDecisions {
         return isInTurn ? holdAsBlocking(candidate, key, own) : holdAsWaiting(candidate, key, own, first.get());
     }
 
-    /** A row with the record's offset but another id is from another topic of the same name. */
+    /** A row with the record's offset but another ID is from another topic of the same name. */
     private static Optional<HeldRow> ownRow(Candidate candidate, KeyRows key) {
         return key.at(candidate.partition(), candidate.record().offset()).stream()
                 .filter(row -> row.eventId().isEmpty() || row.eventId().equals(candidate.id()))

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks the tombstones that delete nothing. Such a tombstone is invalid if its row exists. That is decided only at its
- * first reading, because in a replay the row may come from a later record.
+ * Checks tombstones that don't delete a row. Such a tombstone is invalid if its row exists. It is checked only when it
+ * is first read, because in a replay the row may have been written by a later record.
  */
 final class IdleTombstones {
     private IdleTombstones() {}

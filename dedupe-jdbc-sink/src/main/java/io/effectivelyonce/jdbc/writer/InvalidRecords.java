@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The decision about the records of a part whose conversion has failed. Such a record is a duplicate if its ID has a
- * claim, as in a replay after a statement has gained a parameter. {@link KeyHolds} decides instead if the record may
- * block its key.
+ * Holds the decision about those records of a transaction that failed conversion. Such a record is a duplicate if its
+ * ID has a claim, as in a replay after a parameter was added to a statement. If the record could block its key,
+ * {@link KeyHolds} decides instead.
  *
  * @param results the results of the leading invalid records
  * @param others the other records among them, which are written next

@@ -24,7 +24,7 @@ public record JdbcEvent(Optional<EventId> id, Optional<Instant> time, Change cha
         return EVENT_BYTES + change.memory();
     }
 
-    /** Returns whether this is a tombstone that deletes nothing, which has neither an ID nor a time. */
+    /** Returns whether this is a tombstone that deletes nothing, which has neither an ID nor a timestamp. */
     boolean isOnlyChecked() {
         return change.errorIfRowExists().isPresent();
     }
@@ -39,7 +39,7 @@ public record JdbcEvent(Optional<EventId> id, Optional<Instant> time, Change cha
         return time.map(at -> LocalDate.ofInstant(at, ZoneOffset.UTC));
     }
 
-    /** Returns the error with the event's id before its message, if the event has one. */
+    /** Returns the error with the event's ID before its message, if the event has one. */
     RecordException named(RecordException error) {
         return id.map(known -> error.withContext(MessageParts.EVENT + known.text()))
                 .orElse(error);

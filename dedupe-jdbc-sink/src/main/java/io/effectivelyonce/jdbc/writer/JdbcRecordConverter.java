@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Converts a record to its event, with the event's id, time and change. */
+/** Converts a record to its event, with the event's ID, time and change. */
 public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
 
     private final ChangeConverter changes;

@@ -38,9 +38,9 @@ import java.util.function.Supplier;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Hands records on to the threads that write them. Each thread has a queue and a connection, and writes one transaction
- * at a time, while the task's thread converts the records for the next transaction. A record's key determines its
- * thread, so events with the same key keep their order.
+ * Dispatches records to the writer threads. Each thread has a queue and a connection, and writes one transaction at a
+ * time, while the task's thread converts the records for the next transaction. A record's key determines its thread, so
+ * events with the same key keep their order.
  */
 public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     /** A task pauses its partitions when its records take this much memory, even if its share is larger. */

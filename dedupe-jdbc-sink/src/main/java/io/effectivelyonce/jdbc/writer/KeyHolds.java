@@ -33,7 +33,7 @@ import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Keeps one writer's records from overtaking the dead letters of their keys. It remembers which keys may be held, so
+ * Keeps one writer's records from overtaking the dead letters of their keys. It remembers which keys may be blocked, so
  * that the records of all other keys cost no statement. Only the writer's thread uses this class, except for the
  * metrics.
  *
@@ -42,7 +42,9 @@ import org.apache.kafka.connect.errors.ConnectException;
  * failover loses a new row, or the repair that has released a key. Dead letters are sent only after its commit.
  */
 final class KeyHolds {
-    /** While records are held, their rows are read again at this interval, because a repair tells no task. */
+    /**
+     * While records are held, their rows are read again at this interval, because a repair doesn't notify the tasks.
+     */
     private static final Duration BETWEEN_READS = Duration.ofSeconds(30);
 
     /** Each multiple of this many rows adds one interval, so that reading them takes a bounded share of the time. */
@@ -60,7 +62,7 @@ final class KeyHolds {
     private final WriterContext context;
     private final JdbcSinkConfig config;
 
-    /** These keys may be held. A key is added before its row is committed, and removed after it was found free. */
+    /** These keys may be blocked. A key is added before its row is committed, and removed after it was found free. */
     private final Set<HeldKey> keys = new HashSet<>();
 
     /** The table was read after these assignments had begun, and so after their previous owners' last commits. */
@@ -75,7 +77,7 @@ final class KeyHolds {
     /** These records may be written without a further question, until a write fails. */
     private final Set<PendingRecord<JdbcEvent>> admitted = new HashSet<>();
 
-    /** The waiting records whose rows don't show yet that the dead letter queue has them. */
+    /** The waiting records whose rows don't show yet that they have reached the DLQ. */
     private final List<WaitingLetter> unreported = new ArrayList<>();
 
     /** When the table was last read, on the monotonic clock; empty before the first time. */
@@ -100,7 +102,7 @@ final class KeyHolds {
         return context.scheduler().millis();
     }
 
-    /** Takes over a record whose write has failed, if it is to hold its key. The writer then submits it again. */
+    /** Takes over a record whose write has failed, if it is to block its key. The writer then submits it again. */
     boolean takeOver(PendingRecord<JdbcEvent> record, RecordException error) {
         boolean holds = context.holdsKeyAfter(record.record(), error);
         if (errorOf(record).isPresent()) {
@@ -193,7 +195,7 @@ final class KeyHolds {
                 decisions = HoldDecisions.make(table, part, candidates, context, new Count(count, blockedKeys));
             }
             table.insert(decisions.added());
-            // A key can be held without a new row, if a previous owner has committed its row late.
+            // A key can be blocked without a new row, if a previous owner has committed its row late.
             candidates.forEach(candidate -> keys.add(candidate.key()));
             return new Result(part, decisions, reported);
         } catch (SQLException e) {
@@ -236,7 +238,7 @@ final class KeyHolds {
         }
     }
 
-    /** A record is a candidate if its key may be held, or if a record of its key is about to be rejected. */
+    /** A record is a candidate if its key may be blocked, or if a record of its key is about to be rejected. */
     private List<Candidate> candidates(List<PendingRecord<JdbcEvent>> part, Optional<OffsetUpdates> offsets) {
         Set<HeldKey> failing = new HashSet<>();
         part.stream()

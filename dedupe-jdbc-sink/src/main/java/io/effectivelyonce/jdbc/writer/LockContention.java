@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the state of backing off. A batch backs off from another session that locks the same rows by rolling back. Its
- * writer then goes through the {@linkplain Stage stages}, which {@link AttemptPolicy} applies to the next attempts.
- * Only the writer's thread uses this class.
+ * Tracks a writer's back-off state. If another session locks the same rows as a batch, the batch backs off by rolling
+ * back. Its writer then goes through the {@linkplain Stage stages}, which {@link AttemptPolicy} applies to the next
+ * attempts. Only the writer's thread uses this class.
  *
  * <pre>
  * when                                                           the stage becomes
@@ -100,7 +100,8 @@ final class LockContention {
 
     /** Moves to the next stage after an attempt was rolled back. This method must be called between transactions. */
     void backOff(WriteSession session, Attempt attempt) {
-        // The attempt decides and not the clock, or a batch that takes longer than the turns would be repeated forever.
+        // This depends on the attempt, not on the clock. Otherwise a batch that takes longer than the turns would be
+        // repeated forever.
         failedTurns = attempt.takesTurn() ? failedTurns + 1 : 0;
         if (failedTurns < TRIES_IN_TURNS) {
             latest = State.of(Stage.IN_TURNS);

@@ -21,8 +21,8 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class LoopCounters {
     /**
-     * The loop counters of one message differ only in this many low bits. They rise by two, because an odd number tells
-     * the loop to stop.
+     * The loop counters of one message differ only in this many low bits. They increase by two, because an odd number
+     * tells the loop to stop.
      */
     private static final int BITS = 12;
 

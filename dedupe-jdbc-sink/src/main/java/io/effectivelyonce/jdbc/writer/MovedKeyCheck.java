@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Fails a sink whose versions are offsets at a key that has moved to another partition or topic. If no later record of
- * a partition has been written, a record of it can be stale only because its row has an offset from elsewhere.
+ * Fails the task if a key has moved to another partition or topic while offsets are used as versions. If no later
+ * record of a partition has been written, a record can be stale only because its row's version is an offset from
+ * another partition.
  *
  * <p>Later records may have been written before the assignment began, which the offsets table shows, or by this writer
  * while the record waited for another row. Each writer has one instance, because it gets all records of a key.

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether the records after a failed record could be written, which tells an invalid record from a table that
- * rejects all records. Each record is tried in a transaction that is rolled back, so it doesn't overtake the failed
- * record, and a crash leaves nothing behind.
+ * Finds out whether the records after a failed record could be written, which distinguishes an invalid record from a
+ * table that rejects all records. Each record is tried in a transaction that is rolled back, so it doesn't overtake the
+ * failed record, and a crash leaves nothing behind.
  */
 final class NextRecordsProbe {
     private static final int MAX_RECORDS = 5;

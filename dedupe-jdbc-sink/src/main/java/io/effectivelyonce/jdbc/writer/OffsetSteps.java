@@ -24,10 +24,10 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * The steps of a transaction that read or write the offsets table. Each writer has one instance, and
- * {@link TransactionWriter} calls the methods in the order in which they stand here. {@link OffsetUpdates} holds the
+ * {@link TransactionWriter} calls the methods in the order in which they are declared. {@link OffsetUpdates} holds the
  * rows that the transaction plans to write or check.
  *
- * <p>The <em>starts</em> are the rows that say where the consumer began in each partition, and so where its claims
+ * <p>The <em>starts</em> are the rows that record where the consumer began in each partition, and so where its claims
  * begin. An earlier record may have been applied without leaving a claim.
  *
  * <p>A worker's task reads the starts only after it has claimed, so its first transaction may have to be repeated. For
@@ -36,7 +36,7 @@ import org.apache.kafka.common.TopicPartition;
  * <ol>
  *   <li>{@link #beforeClaims} knows no starts yet and finds nothing, so the record is claimed.
  *   <li>{@link #refreshStarts} reads the starts and returns true, so the caller asks {@link #beforeClaims} again.
- *   <li>The answer now has the record. The caller rolls back, and repeats the transaction with that answer.
+ *   <li>The result now includes the record. The caller rolls back, and repeats the transaction with that result.
  * </ol>
  */
 final class OffsetSteps {
@@ -88,7 +88,7 @@ final class OffsetSteps {
 
     /**
      * Takes the steps that precede the first records of a topic or an assignment. It fails the task if a topic was read
-     * by another connector, or with other ids or versions.
+     * by another connector, or with other IDs or versions.
      */
     void beforeTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
             throws DatabaseException {
@@ -143,7 +143,7 @@ final class OffsetSteps {
         boolean noOtherWriterHasLowered = offsets.isCurrent();
         if (noOtherWriterHasLowered) {
             session.commit();
-            // This tells the task's offset store, so that the other writers' offsets are no longer current.
+            // This notifies the task's offset store, so that the other writers' offsets are no longer current.
             offsets.lowered();
         }
     }
@@ -156,7 +156,7 @@ final class OffsetSteps {
      * Stores the starts of new partitions, and reads all starts if one of the records is the first since its partition
      * was assigned.
      *
-     * @return whether the starts were read, so that {@link #beforeClaims} may now give another answer
+     * @return whether the starts were read, so that {@link #beforeClaims} may now return a different result
      */
     boolean refreshStarts(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
             throws DatabaseException {
@@ -180,8 +180,8 @@ final class OffsetSteps {
     }
 
     /**
-     * Does the same as {@link #checkForAnotherTopic} for the events that these results would drop, and stops at a moved
-     * key.
+     * Does the same as {@link #checkForAnotherTopic} for the events that these results would drop, and fails the task
+     * at a moved key.
      */
     void checkDropped(WriteSession session, Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets)
             throws DatabaseException {

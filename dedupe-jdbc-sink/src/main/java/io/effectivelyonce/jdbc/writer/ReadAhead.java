@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * read again afterwards, which versions make harmless. The first waiting record stays pending, so no offset beyond it
  * is committed.
  *
- * <p>One such reading is a <em>scan</em>. A scan of a given length begins once the first record has waited for that
- * long, and ends with a rewind to that record. The next scan is twice as long, so that the wait eventually exceeds the
+ * <p>Each such pass is a <em>scan</em>. A scan of a given length begins once the first record has waited for that long,
+ * and ends with a rewind to that record. The next scan is twice as long, so that the wait eventually exceeds the
  * timeout of the waiting records. Only if a scan has dropped fewer records than the one before it does the length stay
  * the same.
  *
@@ -43,8 +43,8 @@ final class ReadAhead {
     /** The running scans. The rewind after a scan ends the assignment, and {@link #advance} then removes the scan. */
     private final Map<PartitionAssignment, Scan> scans = new HashMap<>();
     /**
-     * The last scan of each partition, which outlasts the rewind and gives the length of the next scan. It is forgotten
-     * once the first waiting record lies beyond the records that the scan has dropped.
+     * The last scan of each partition, which survives the rewind and determines the length of the next scan. It is
+     * forgotten once the first waiting record lies beyond the records that the scan has dropped.
      */
     private final Map<TopicPartition, FinishedScan> lastScans = new HashMap<>();
 
@@ -182,7 +182,7 @@ final class ReadAhead {
 
     /**
      * Returns the last scan of the record's partition, or null if there is none. A scan that ended before the record is
-     * forgotten, and gives null too.
+     * forgotten, and yields null too.
      */
     private FinishedScan lastScanOrDiscard(PendingRecord<JdbcEvent> first) {
         return lastScans.computeIfPresent(

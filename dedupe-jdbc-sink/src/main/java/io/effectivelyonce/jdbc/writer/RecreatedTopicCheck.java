@@ -23,11 +23,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Protects a sink whose event IDs or versions are made of offsets from another topic of the same name, which was
  * recreated or is on another cluster. Such a topic uses the offsets again, so its events would look like duplicates.
- * The {@link ReusedOffsetDetector} judges each record by <em>checkpoints</em>, which are stored offsets with the
+ * The {@link ReusedOffsetDetector} checks each record against <em>checkpoints</em>, which are stored offsets with the
  * timestamps that their records had: that of the partition's first record, and those from before this transaction.
  *
- * <p>Each transaction calls three methods, which judge anew and react to the verdicts as follows. {@code SameTopic}
- * passes all three. A rewind makes the task read Kafka, to see whether the topic still matches the checkpoint.
+ * <p>Each transaction calls three methods, which each check the records again and react to the verdicts as follows.
+ * {@code SameTopic} passes all three. A rewind makes the task read Kafka, to see whether the topic still matches the
+ * checkpoint.
  *
  * <pre>
  * method         judges           Suspected  NeedsCheck  AnotherTopic
@@ -85,7 +86,8 @@ final class RecreatedTopicCheck {
     /**
      * Works like {@link #stopOrRewind}, but only warns of a record that is at most a minute too new. A replay may apply
      * a record that the sink once skipped, and whose producer's clock was ahead. If the sink had read past the
-     * checkpoint by 12:00:00, a record of 12:00:40 gets the warning, and one of 12:05:00 the stop or the rewind.
+     * checkpoint by 12:00:00, a record of 12:00:40 causes the warning, and one of 12:05:00 fails the task or causes the
+     * rewind.
      */
     private void stopRewindOrWarn(PendingRecord<JdbcEvent> record, OffsetCheckpoint checkpoint) throws RepeatException {
         TopicVerdict verdict = reused.judge(record, List.of(checkpoint));

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Separates the events of a Kafka key, if they need {@link Need#DISTINCT_KEYS}. PostgreSQL's now() is the time of the
- * transaction, so the transaction ends where a key recurs. MySQL's is the time of the statement, so only the write ends
- * there. Only the writer's thread uses this class.
+ * Separates events that share a Kafka key, if they need {@link Need#DISTINCT_KEYS}. PostgreSQL's now() is fixed for a
+ * transaction, so a recurring key starts a new transaction. MySQL's now() is fixed for a statement, so a recurring key
+ * only starts a new write. Only the writer's thread uses this class.
  */
 final class RecurringKeys {
     /** With fewer events in each transaction, the commit loop is faster. */

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides how long a record that violates a constraint waits for the change of another row. The other row may be a
  * missing parent, a child that still refers to the record's row, or a row that still has the record's unique value.
- * Kafka keeps no order between different keys, so the record that changes the other row may still arrive.
+ * Kafka doesn't preserve order across keys, so the record that changes the other row may still arrive.
  *
  * <p>A record <em>waits alone</em> if it has a version and replaces or deletes its whole row: later records may
  * overtake it. Any other waiting record blocks its partition. A record that waits alone may still omit a value, such as
@@ -43,11 +43,11 @@ import org.slf4j.LoggerFactory;
  * <p>When waiting records fill half of its limits, the task pauses their partitions. {@link #needsLaterRecords} only
  * asks the task for higher limits.
  *
- * <p>The tables are a <em>copy</em> if the configuration declares them a copy of another database, in which only a
- * record's version decides whether it is written. Only a copy is unblocked, in two ways. The record's <em>outdated
- * row</em>, the stored row that it would replace, is removed, which frees its unique values. Or a paused partition is
- * <em>read ahead</em>: its waiting records are dropped from memory to make room for later ones, and are read again
- * afterwards. Only the first is held, so that no offset beyond it is committed.
+ * <p>The tables are a <em>CDC replica</em> ({@code isCopy()}) if the configuration declares that they replicate another
+ * database, so that only a record's version decides whether it is written. Only a CDC replica can be unblocked, in two
+ * ways. The record's <em>outdated row</em>, the stored row that it would replace, is removed, which frees its unique
+ * values. Or a paused partition is <em>read ahead</em>: its waiting records are dropped from memory to make room for
+ * later ones, and are read again afterwards. Only the first stays pending, so that no offset beyond it is committed.
  *
  * <p>A <em>part</em> is the records of one transaction. Only the writer's thread may call a method, unless its comment
  * says otherwise. The order is:

@@ -153,7 +153,7 @@ final class TransactionWriter {
             WriteSession session, List<PendingRecord<JdbcEvent>> invalid, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
         Map<EventId, Optional<LocalDate>> ids = new HashMap<>();
-        // Only daily partitions need the day, and in them an event without a time can't be found.
+        // Only daily partitions need the day, and in them an event without a timestamp can't be found.
         invalid.forEach(record -> ids.put(
                 record.event().id().orElseThrow(), record.event().day().or(() -> Optional.of(LocalDate.EPOCH))));
         startTiming(invalid);
@@ -178,7 +178,7 @@ final class TransactionWriter {
 
     /**
      * @param fresh the records whose events are to be applied
-     * @param skipped the results of the other records, which are duplicates or too old
+     * @param skipped the results of the other records, which are duplicates or outside the deduplication window
      */
     record Claimed(List<PendingRecord<JdbcEvent>> fresh, List<WriteResult<JdbcEvent>> skipped) {}
 
@@ -346,7 +346,7 @@ final class TransactionWriter {
         return commits;
     }
 
-    /** Reports the records that are too old, and signs of a recreated topic. */
+    /** Reports the records that are outside the deduplication window, and signs of a recreated topic. */
     void afterCommit(List<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets) {
         newEvents.reportTooOld(results);
         offsets.ifPresent(stored -> offsetSteps.committed(results, stored));

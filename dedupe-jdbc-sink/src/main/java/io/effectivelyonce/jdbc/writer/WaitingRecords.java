@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 
 /**
  * Holds the records that wait for the change of another row, such as a child whose parent row hasn't arrived. Later
- * records may overtake a record that has a whole row and a version, because the awaited change may come later in the
- * same partition. Any other record keeps its order, so the rest of its partition waits behind it.
+ * records may overtake a record that contains a whole row and a version, because the awaited change may come later in
+ * the same partition. Any other record keeps its order, so the rest of its partition waits behind it.
  *
  * <p>A record that may be overtaken <em>waits alone</em>. The writer encloses each batch in {@link #beginBatch} and
  * {@link #endBatch}, and each retry in {@link #beginRetry} and {@link #endRetry}. In between, it calls {@link #admit}

@@ -29,7 +29,7 @@ record WriterContext(
         BackOffWarning backOffWarning,
         AtomicBoolean hasWritten) {
 
-    /** Returns whether a record with this error becomes a dead letter that holds its key. */
+    /** Returns whether a record with this error goes to the DLQ and blocks its key. */
     boolean holdsKeyAfter(SinkRecord record, RecordException error) {
         return config.holdsKeys() && record.key() != null && !tolerance.stopsAt(error);
     }

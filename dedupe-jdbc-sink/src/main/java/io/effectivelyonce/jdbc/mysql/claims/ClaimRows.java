@@ -34,14 +34,14 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Reads and writes the claims of a consumer. Ids are sent as hexadecimal literals, which no character set or collation
+ * Reads and writes the claims of a consumer. IDs are sent as hexadecimal literals, which no character set or collation
  * can change.
  */
 final class ClaimRows {
     private static final HexFormat HEX = HexFormat.of();
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** The cast gives the bytes of a string, and the 16 bytes of MariaDB's type {@code uuid}. */
+    /** The cast returns the bytes of a string, and the 16 bytes of MariaDB's type {@code uuid}. */
     private static final String SELECT_ID = "SELECT cast(event_id AS binary)";
 
     /** For a longer IN list, the server may scan the table or build a temporary table. */
@@ -52,7 +52,7 @@ final class ClaimRows {
     private final PacketLimit packets;
     private final ClaimsLayout layout;
     private final String consumerLiteral;
-    /** Precedes the literal of each text id; see {@link #prefix}. */
+    /** Precedes the literal of each text ID; see {@link #prefix}. */
     private final String idPrefix;
 
     private final String indexHint;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says what the types and collations of MySQL and MariaDB mean for claims. */
+/** Classifies the column types and collations of MySQL and MariaDB by how they store claims. */
 final class MySqlClaimsColumns {
     private static final Pattern LENGTH = Pattern.compile("(?:char|varchar|varbinary)\\((\\d+)\\).*");
 

@@ -57,7 +57,7 @@ final class MySqlClaimsMigration extends ClaimsMigration {
         return id.kind() == Kind.BYTES ? quoted(id) : "cast(convert(" + quoted(id) + " USING utf8mb4) AS binary)";
     }
 
-    /** The cast gives the 16 bytes of MariaDB's type {@code uuid} too. */
+    /** The cast returns the 16 bytes of MariaDB's type {@code uuid} too. */
     @Override
     protected String asUuid(ClaimsColumn id) {
         return "cast(" + quoted(id) + " AS binary)";

@@ -62,7 +62,7 @@ public final class MySqlClaimsTable extends ClaimsTable {
     }
 
     /**
-     * Returns the CREATE TABLE for one of the sink's own tables. Consumer names and ids are binary columns, because a
+     * Returns the CREATE TABLE for one of the sink's own tables. Consumer names and IDs are binary columns, because a
      * collation would treat different values as equal.
      */
     static String definition(TableName table, List<String> columns, String... key) {
@@ -105,7 +105,7 @@ public final class MySqlClaimsTable extends ClaimsTable {
 
     /**
      * Stores the retention cutoff before any event is claimed. Otherwise a first run over old events would apply some
-     * of them, and then find the rest too old.
+     * of them, and then find the rest outside the deduplication window.
      */
     @Override
     protected void complete(Connection connection) throws SQLException {

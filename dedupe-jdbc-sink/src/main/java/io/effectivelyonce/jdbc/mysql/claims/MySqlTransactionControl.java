@@ -13,8 +13,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 /**
  * Begins and ends the transactions of one connection, whose auto-commit is off.
  *
- * <p>A procedure can commit or roll back, also through DDL, which would separate the claims from their effects. So if a
- * statement is a CALL, the sink uses XA transactions, in which the server rejects a commit or rollback by the
+ * <p>A procedure can commit or roll back, also through DDL, which would separate the claims from their events' changes.
+ * So if a statement is a CALL, the sink uses XA transactions, in which the server rejects a commit or rollback by the
  * procedure. These transactions are committed in one phase, so none outlives its connection.
  */
 public final class MySqlTransactionControl {
@@ -48,7 +48,7 @@ public final class MySqlTransactionControl {
     public void commit() throws SQLException {
         // Rolling back to a new savepoint undoes nothing, but the server warns if a table without transactions was
         // changed. The catalog can't replace this test, because it hides triggers from most users. MariaDB also warns
-        // of temporary tables here, and only a full rollback would tell the two cases apart.
+        // of temporary tables here, and only a full rollback would distinguish the two cases.
         Sql.run(connection, "SAVEPOINT effectively_once");
         boolean irreversible = leavesChanges("ROLLBACK TO SAVEPOINT effectively_once");
         if (xid.isEmpty()) {

@@ -6,7 +6,7 @@ import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.Token;
 
-/** Says what NULLIF, a stored routine and an expression of unknown form expect of their arguments. */
+/** Derives the expected argument types of NULLIF, stored routines and expressions of unknown form. */
 final class ArgumentTypes {
     private ArgumentTypes() {}
 

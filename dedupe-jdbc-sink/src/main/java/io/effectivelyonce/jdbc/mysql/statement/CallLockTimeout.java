@@ -10,10 +10,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * Chooses the lock timeout for a session's calls of procedures, and rejects calls that have taken as long as that
- * timeout. A handler can hide the timeout's error, so only an earlier response proves that there was none.
+ * Chooses the lock timeout for a session's procedure calls, and rejects calls that took at least that long. A
+ * procedure's handler can swallow the timeout error, so only a faster response proves that no timeout occurred.
  *
- * <p>Calls that are merely slow get through in smaller batches. A single event can't be split, so it is repeated with a
+ * <p>Calls that are merely slow succeed in smaller batches. A single event can't be split, so it is repeated with a
  * lock timeout above the time that it took. That timeout is never raised a second time, because the application may be
  * waiting for a row that the event holds.
  */

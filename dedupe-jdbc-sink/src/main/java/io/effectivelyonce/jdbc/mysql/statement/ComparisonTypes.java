@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Derives the type for the operands of a comparison. It is the type that the statement shows, such as a column's. If it
- * shows none, the server is asked about the other side.
+ * Derives the type for the operands of a comparison. The type comes from the statement if possible, for example from a
+ * column. Otherwise the server is queried for the type of the other side.
  *
- * <p>Equality and order differ if that side may be a string. To test equality, the number 7 is sent as the text 7, so
- * that it doesn't equal 007. To test order, it stays a number, because the text 10 is less than the text 9.
+ * <p>If the other side may be a string, equality and ordering are handled differently. For equality, the number 7 is
+ * sent as the string '7', so that it doesn't match '007'. For ordering, it stays a number, because the string '10' is
+ * less than the string '9'.
  */
 final class ComparisonTypes {
     /** Sends a number as a number, without a check. */
@@ -24,7 +25,7 @@ final class ComparisonTypes {
     /** Sends a number as a number, but rejects one that a double would round. */
     private static final MySqlParameter AS_IN_RECORD_IF_EXACT = MySqlParameter.AS_DOUBLE;
 
-    /** The other side of a comparison: a number, a string, or an expression whose type the server can't tell. */
+    /** The other side of a comparison: a number, a string, or an expression whose type the server can't determine. */
     private record OtherSide(MySqlType type) {
         static final OtherSide TEXT_OR_NUMBER = new OtherSide(MySqlType.UNKNOWN);
 
@@ -79,7 +80,7 @@ final class ComparisonTypes {
         return probe.comparesTextsAsDoubles() ? AS_IN_RECORD_IF_EXACT : AS_IN_RECORD;
     }
 
-    /** Returns nothing if no operand has a fixed type, or if the other side is neither a text nor a number. */
+    /** Returns nothing if no operand has a fixed type, or if the other side is neither a string nor a number. */
     private Optional<OtherSide> queryServer(List<Expression> operands) throws SQLException {
         List<Expression> others =
                 operands.stream().filter(ComparisonTypes::hasFixedType).toList();
@@ -89,7 +90,7 @@ final class ComparisonTypes {
         for (Expression other : others) {
             Optional<MySqlType> type = probe.typeOf(other.from(other.has(0, "ANY", "SOME", "ALL") ? 1 : 0));
             if (type.isPresent()) {
-                // The probe reports json for every type that is neither a text nor a number.
+                // The probe reports json for every type that is neither a string nor a number.
                 return type.get().name().equals("json") ? Optional.empty() : Optional.of(new OtherSide(type.get()));
             }
         }

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  *
  * <p>A <em>scope</em> is one SELECT of the statement, or {@link QueryScopes#STATEMENT} for all that is outside of any
  * SELECT. An {@link Expression} is a list of tokens, and {@code has(i, texts)} tests whether the token at index i is
- * one of the texts.
+ * one of those strings.
  */
 final class DeclaredTypes {
     private static final String PARAMETERS = "SELECT dtd_identifier FROM information_schema.parameters"

@@ -35,9 +35,9 @@ import java.util.stream.Stream;
  * the column {@code n} through {@code x}. If {@code n} is an integer, MySQL would silently round a fraction, so the
  * parameter must be bound in a way that rejects fractions.
  *
- * <p>A {@link MySqlParameter} is a type together with the way in which a value is used. {@code UNKNOWN} says nothing,
- * and {@code TOWARDS_INTEGER} only rejects fractions. {@code becomesInteger()} holds for the latter and for all integer
- * types. A {@link Part} is a piece of the statement, its {@code body}, with the WITH clause that it may use. A
+ * <p>A {@link MySqlParameter} is a type together with the way in which a value is used. {@code UNKNOWN} imposes no
+ * type, and {@code TOWARDS_INTEGER} only rejects fractions. {@code becomesInteger()} holds for the latter and for all
+ * integer types. A {@link Part} is a piece of the statement, its {@code body}, with the WITH clause that it may use. A
  * parameter is identified by its number.
  */
 final class DerivedColumns {
@@ -115,8 +115,8 @@ final class DerivedColumns {
     }
 
     /**
-     * Returns how to bind a parameter to which the statement's text gives no type, going by the columns that carry it.
-     * Empty if they call for no conversion or check.
+     * Returns how to bind a parameter whose type the statement's text doesn't determine, based on the columns that
+     * carry it. Empty if they call for no conversion or check.
      */
     Optional<MySqlParameter> trace(int parameter) throws SQLException {
         List<Destination> destinations = destinations(parameter);

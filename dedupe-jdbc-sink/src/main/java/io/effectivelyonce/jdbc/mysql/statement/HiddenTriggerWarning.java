@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs one warning for each table whose triggers the catalog may hide, because the sink's user lacks the grant TRIGGER.
- * The class is thread-safe.
+ * Logs one warning for each table whose triggers the catalog may hide, because the sink's user lacks the TRIGGER
+ * privilege. The class is thread-safe.
  */
 public final class HiddenTriggerWarning {
     private static final Logger LOG = LoggerFactory.getLogger(HiddenTriggerWarning.class);

@@ -53,7 +53,7 @@ final class MultiStatementSender {
         this.mariaDb = MySqlSessions.isMariaDb(connection);
     }
 
-    /** Sends each statement in a separate round trip, so that an error names the statement that failed. */
+    /** Sends each statement in a separate round trip, so that an error identifies the statement that failed. */
     void sendEach(List<BoundStatement> bound) throws DatabaseException {
         for (BoundStatement each : bound) {
             packets.check(size(each));

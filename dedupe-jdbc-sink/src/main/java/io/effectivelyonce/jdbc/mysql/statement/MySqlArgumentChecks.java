@@ -8,7 +8,7 @@ import io.effectivelyonce.jdbc.statement.ListCheck;
 import io.effectivelyonce.jdbc.statement.StatementParameter;
 import java.util.regex.Pattern;
 
-/** Chooses the checks for values that MySQL would treat otherwise than those of a Java application. */
+/** Chooses the checks for arguments that MySQL would treat differently than if a Java application had sent them. */
 final class MySqlArgumentChecks {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
@@ -53,14 +53,17 @@ final class MySqlArgumentChecks {
         String query = "(select " + element + " from " + table + " elements)";
         return switch (place.list()) {
             case "in" -> "write in " + query + ", with " + meaning;
-            // A null gives no elements, so every row would match.
+            // A null yields no elements, so every row would match.
             case "not in" -> "write not in " + query + " and " + name + " is not null, with " + meaning;
             case "json_array" -> "write json_extract(" + name + ", '$') in place of json_array(" + name + ")";
             default -> "read its elements from " + table;
         };
     }
 
-    /** JSON has times as texts, and often amounts too, whereas a Java application sends them with their types. */
+    /**
+     * JSON represents timestamps as strings, and often amounts too, whereas a Java application sends them with their
+     * types.
+     */
     private static ArgumentCheck comparedAsTexts(StatementParameter parameter) {
         String cast = "cast(" + parameter.place().written() + " as ";
         String otherwise = ", or " + cast + "char) only if you want a string";
@@ -70,7 +73,7 @@ final class MySqlArgumentChecks {
                         + cast + "decimal(65, 30))" + otherwise;
         String ofTime = "a timestamp would be compared as a string, regardless of its offset. Write " + cast
                 + "datetime(6))" + otherwise;
-        // Whole numbers are equal as texts if they are equal as numbers.
+        // Whole numbers are equal as strings if they are equal as numbers.
         Pattern numbers = parameter.place().isOrdered() ? NUMBER : FRACTION;
         return argument -> {
             if (argument.value() instanceof String text) {

@@ -95,7 +95,7 @@ final class MySqlStatement {
         }
     }
 
-    /** Returns whether the catalog now gives the parameters other types. */
+    /** Returns whether the catalog now implies different parameter types. */
     boolean altered() throws SQLException {
         return !ParameterTypeResolver.of(connection, config.sql()).equals(bindings);
     }

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * The tables and the session state that a statement can read or change, as far as its text and the catalog show them.
  *
  * @param all the tokens of the whole statement
- * @param plain the parsed statement if it names one table and has no subquery
- * @param tables the tables and views that the statement names; the first is the one that a plain statement changes
+ * @param plain the parsed statement if it references one table and has no subquery
+ * @param tables the tables and views that the statement references; the first is the one that a plain statement changes
  */
 record MySqlStatementFootprint(
         StatementConfig config, Expression all, Optional<TableStatement> plain, List<TableCatalogEntry> tables) {

@@ -56,7 +56,7 @@ public final class MySqlStatementValidator {
         return joined(problems);
     }
 
-    /** The server names only the first missing privilege. */
+    /** The server reports only the first missing privilege. */
     private static List<String> missingGrants(Connection connection, StatementConfig statement) throws SQLException {
         Database database = DatabaseKind.MYSQL.database();
         List<String> grants = new ArrayList<>();

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /**
  * Runs the configured statements on one connection. Executions are combined or reordered only where the statements'
  * text and the catalog prove that harmless. All other executions get a statement each, in the order of events. JDBC
- * batches aren't used, because they hide warnings and go on after a deadlock has rolled back the claims.
+ * batches aren't used, because they hide warnings and continue after a deadlock has rolled back the claims.
  */
 public final class MySqlStatements implements Statements {
     private final Connection connection;

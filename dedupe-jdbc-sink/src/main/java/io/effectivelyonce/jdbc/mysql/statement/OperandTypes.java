@@ -19,16 +19,16 @@ import java.util.Optional;
  * is done with a record's value:
  *
  * <ul>
- *   <li>{@code DIRECT}, if at most an operator lies between the value and its column: it is converted to the type.
- *   <li>{@code INDIRECT}, if a function lies between, or there is no column: likewise, but conversions between text,
- *       bytes and times are left to the function.
- *   <li>{@code BRANCH}, inside IF or CASE: like {@code INDIRECT}, but an unfit number or time fails only if the server
- *       takes the branch.
+ *   <li>{@code DIRECT}, if the value reaches its column directly or through an operator: it is converted to the type.
+ *   <li>{@code INDIRECT}, if the value passes through a function, or there is no column: likewise, but conversions
+ *       between text, bytes and times are left to the function.
+ *   <li>{@code BRANCH}, inside IF or CASE: like {@code INDIRECT}, but a number or timestamp that doesn't fit the type
+ *       fails only if the server takes the branch.
  * </ul>
  *
- * <p>{@code through(INDIRECT)} records that a function lies between, and so turns {@code DIRECT} into {@code INDIRECT}.
- * {@code isUnknown()} means that a type is still missing, whatever the use is. Only a value that goes into JSON needs
- * none.
+ * <p>{@code through(INDIRECT)} records that the value passes through a function, and so turns {@code DIRECT} into
+ * {@code INDIRECT}. {@code isUnknown()} means that a type is still missing, whatever the use is. Only a value that goes
+ * into JSON needs none.
  */
 final class OperandTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
@@ -42,7 +42,7 @@ final class OperandTypes {
      */
     static final MySqlParameter FACTOR = new MySqlParameter(DECIMAL, Use.DIRECT);
 
-    /** MariaDB compares its JSON columns as texts, so the value is encoded as a string, but it may well be a list. */
+    /** MariaDB compares its JSON columns as strings, so the value is encoded as a string, but it may well be a list. */
     static final MySqlType TEXT_OF_JSON = MySqlType.of("longtext /* json */");
 
     private final DeclaredTypes catalog;
@@ -85,8 +85,8 @@ final class OperandTypes {
     }
 
     /**
-     * Returns whether the operands are texts only because of a function such as JSON_UNQUOTE or SUBSTRING. Such a
-     * function may extract a number, whereas a text column or a cast shows that the user means the order of texts.
+     * Returns whether the operands are strings only because of a function such as JSON_UNQUOTE or SUBSTRING. Such a
+     * function may extract a number, whereas a text column or a cast shows that the user means string order.
      */
     boolean isComputedText(List<Expression> operands) {
         return firstColumnType(operands).isEmpty()
@@ -118,8 +118,9 @@ final class OperandTypes {
             return expected.withType(ofAmount(type)).through(Use.INDIRECT);
         }
         MySqlParameter compared = forComparison(arguments);
-        // The arguments' type counts only if it says more than the result's. It doesn't if the result is a time, which
-        // an argument may spell as a string, or if the arguments have no type, or are texts only because of a function.
+        // The arguments' type counts only if it says more than the result's. It doesn't if the result is a date or
+        // time, which an argument may spell as a string, or if the arguments have no type, or are strings only because
+        // of a function.
         boolean keepsExpected = type.isTime() || compared.isUnknown() || isComputedText(arguments);
         return (keepsExpected ? expected : compared).through(Use.INDIRECT);
     }

@@ -18,18 +18,18 @@ import java.util.Optional;
 
 /**
  * Derives the types of a statement's parameters, which MySQL doesn't report. Without the types the server would convert
- * values silently: the number 7 equals the text 007, 1.5 is stored as 2, and a time loses its offset.
+ * values silently: the number 7 equals the string '007', 1.5 is stored as 2, and a timestamp loses its offset.
  *
- * <p>Each expression is visited with the type that its context expects. That type is handed from a column, comparison,
- * routine or cast down to the parameters. If the type is lost on the way, {@link MySqlParameter} sends the value in a
- * safe form or rejects the record.
+ * <p>Each expression is visited with the type that its context expects. That type is propagated from a column,
+ * comparison, routine or cast down to the parameters. If the type is lost on the way, {@link MySqlParameter} sends the
+ * value in a safe form or rejects the record.
  *
  * <p>An expected type is a {@link MySqlParameter}, whose {@link Use} says how the value reaches its column: as it is
  * ({@code DIRECT}), through a function ({@code INDIRECT}), or through a branch that the server may not take
  * ({@code BRANCH}). {@code through(use)} keeps the type and records such a step. {@code UNKNOWN} expects nothing, and
  * {@code TOWARDS_INTEGER} only rejects fractions. {@code becomesInteger()} holds for the latter and for integer types.
  *
- * <p>For example, in {@code UPDATE t SET n = coalesce(:n, 0) WHERE id = :id}, the assignment hands the type of the
+ * <p>For example, in {@code UPDATE t SET n = coalesce(:n, 0) WHERE id = :id}, the assignment propagates the type of the
  * column n through COALESCE to {@code :n}, and the comparison derives the type of {@code :id} from the column id.
  *
  * <p>An {@link Expression} is a list of tokens. {@code has(i, words)} tests one token, and is false out of range.

@@ -20,7 +20,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Keeps a procedure's handlers from hiding two errors that the sink itself causes. Either would leave an event claimed
- * without its whole effect.
+ * but only partly applied.
  *
  * <ul>
  *   <li>The sink's XA transaction rejects commands that would end it. The session's status counts those commands even
@@ -40,7 +40,7 @@ final class ProcedureCheck {
     private final Connection connection;
     private final CallLockTimeout lockTimeout = new CallLockTimeout();
 
-    /** Holds the status variables that also rise for commands which the server accepts. */
+    /** Holds the status variables that also increase for commands which the server accepts. */
     private final Set<String> ambiguous;
 
     /** Sends a part of the transaction's statements. */

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Knows the SELECT to which each token of a statement belongs, because a column without a qualifier is looked up in the
- * tables of the nearest query first. A scope is identified by the index of its SELECT, and tokens by their position.
+ * Maps each token of a statement to the SELECT that contains it, because a column without a qualifier is looked up in
+ * the tables of the nearest query first. A scope is identified by the index of its SELECT, and tokens by their
+ * position.
  */
 final class QueryScopes {
     /** This is the scope of the tokens outside of any SELECT, such as the table that the statement changes. */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the result of SHOW CREATE TABLE. For a user who has grants only on columns the server rejects that statement,
- * and the result is an empty text.
+ * and the result is an empty string.
  */
 public final class ShowCreateTable {
     private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=\\d+");

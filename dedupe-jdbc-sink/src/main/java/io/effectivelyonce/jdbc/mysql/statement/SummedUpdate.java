@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  *
  * <p>For example, two executions of {@code UPDATE t SET total = total + ? WHERE id = ?} with the same ID and the
  * <em>amounts</em> 3 and 4 become one that adds 7. The constructor throws {@link NotCombinableException} if the
- * statement or the table could notice that the values in between are missing.
+ * statement or the table could observe that the intermediate values are skipped.
  */
 final class SummedUpdate {
     private static final String OPERAND = "(`[^`]+`|-?[0-9.]+)";
@@ -202,7 +202,7 @@ final class SummedUpdate {
                 || (type.isNumber() && type.name().endsWith("int"));
     }
 
-    /** Returns whether {@link NormalizedKeys} can tell which values of this type the server treats as equal. */
+    /** Returns whether {@link NormalizedKeys} can determine which values of this type the server treats as equal. */
     private static boolean hasNormalForm(MySqlType type) {
         return isExactNumber(type)
                 || type.family() == MySqlType.Family.TEXT

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * The facts from the catalog that decide whether writes to a table may be combined or reordered.
  *
  * @param type the table's type as in {@code information_schema.TABLES}
- * @param showsTriggers whether the user has the grant TRIGGER, without which the list of triggers may be incomplete
+ * @param showsTriggers whether the user has the TRIGGER privilege, without which the list of triggers may be incomplete
  * @param definition the lines of SHOW CREATE TABLE in lower case; empty for a view, and for a user with grants on
  *     columns only
  * @param definitionDigest a string that changes when the table is altered; it is read first, so that no later change

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A name that stands where a statement names tables. It may also be a common table expression, which only the catalog
- * can tell.
+ * A name that appears where a statement expects a table. It may instead refer to a common table expression, which only
+ * a catalog lookup can determine.
  *
  * @param alias the word after the name, which may be an alias
  * @param position the position of the name in the statement's text

@@ -95,7 +95,7 @@ final class TypeProbe {
 
     /**
      * Returns a text type or a number type for the expression, or json for any other type. The result is empty if the
-     * server can't tell the type, or if the type depends only on parameters.
+     * server can't determine the type, or if the type depends only on parameters.
      */
     Optional<MySqlType> typeOf(Expression expression) throws SQLException {
         return resultOf(expression, "NULL")
@@ -210,7 +210,7 @@ final class TypeProbe {
     }
 
     private MySqlType family(String type) {
-        // MariaDB's JSON is a text under another name, and is converted like a text when it meets a number.
+        // MariaDB's JSON is an alias for a text type, and is converted like a string when it is combined with a number.
         if (type.matches(".*(CHAR|TEXT|BINARY|BLOB)") || (type.equals("JSON") && mariaDb)) {
             return BuiltInFunctionTypes.TEXT;
         }

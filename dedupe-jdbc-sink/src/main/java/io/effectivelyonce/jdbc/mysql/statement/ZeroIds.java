@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds a 0 that an INSERT gives to an auto_increment column. Other clients get a new number for it, but the sink's
- * sessions store it, because table mode must be able to copy a row with the ID 0. The keyword DEFAULT gives 0 too.
+ * Detects an INSERT that assigns 0 to an auto_increment column. For other clients, MySQL generates a new number
+ * instead. The sink's sessions store the 0, because table mode must be able to replicate a row with the ID 0. The
+ * keyword DEFAULT also stores 0.
  */
 final class ZeroIds {
     /** Follows the statement's name in its rejection. */
@@ -26,7 +27,7 @@ final class ZeroIds {
 
     private static final Pattern ZERO = Pattern.compile("(?i)default|false|['\"]?0[0.]*['\"]?");
 
-    /** These are the expressions that the statement gives to the column, one for each row. */
+    /** These are the expressions that the statement assigns to the column, one for each row. */
     private final List<Expression> values;
 
     /** These are the indexes of the parameters that are such an expression. */

@@ -104,8 +104,8 @@ final class ForeignKeyColumns {
     }
 
     /**
-     * Returns the statements that restore the foreign keys. They don't check existing rows, because in a copy a child
-     * row may have arrived before its parent.
+     * Returns the statements that restore the foreign keys. They don't check existing rows, because in a CDC replica a
+     * child row may have arrived before its parent.
      */
     List<String> addForeignKeysSql() {
         List<String> statements = new ArrayList<>();

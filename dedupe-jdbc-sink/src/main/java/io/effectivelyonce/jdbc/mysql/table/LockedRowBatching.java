@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Says how the inserts and updates of a table with several unique keys may be combined. An upsert could match any of
- * those keys, so the sink first locks the rows, and then knows which of them exist.
+ * Determines how the inserts and updates of a table with several unique keys may be combined. An upsert could match any
+ * of those keys, so the sink first locks the rows, and then knows which of them exist.
  *
  * @param plain whether the table certainly has no trigger, and no foreign key to itself
  * @param firstKey the quoted columns of the key that the server checks before all others; empty if that isn't known

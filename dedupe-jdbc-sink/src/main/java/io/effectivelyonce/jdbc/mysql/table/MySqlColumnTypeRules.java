@@ -114,7 +114,7 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
 
     /**
      * MySQL's decimal needs a fixed scale, so a decimal column that the sink has created must be altered when the
-     * field's scale rises.
+     * field's scale increases.
      */
     @Override
     public boolean growsWith(Schema field, ColumnShape column) {
@@ -164,8 +164,8 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     }
 
     /**
-     * Returns decimal types with rising scales. They begin at the source field's scale, because each change of the type
-     * copies the table.
+     * Returns decimal types with increasing scales. They begin at the source field's scale, because each change of the
+     * type copies the table.
      */
     private static Stream<String> decimals(int minPlaces, Schema field) {
         return IntStream.rangeClosed(

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  * key's encoded values, and is only for people to read.
  *
  * <p>A version is found by {@code key_hash}, the SHA-256 of the key's values in UTF-8, each preceded by its length in
- * bytes and a colon. {@link KeyNormalizer} gives the spellings that the table takes as equal, such as "A" and "a", one
- * form. If that changes the key, the version is stored under both hashes: the normalized key finds other spellings, and
- * the original key outlasts a change of the collation. The row with the empty hash serves as the lock for its target
+ * bytes and a colon. {@link KeyNormalizer} maps the spellings that the table treats as equal, such as "A" and "a", to
+ * one form. If that changes the key, the version is stored under both hashes: the normalized key finds other spellings,
+ * and the original key survives a collation change. The row with the empty hash serves as the lock for its target
  * table.
  */
 final class MySqlDeletedRowsTable extends DeletedRowsTable {

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reads whether rows exist and which versions they have, and locks them if asked to. The rows have one table and the
+ * Reads whether rows exist and which versions they have, and optionally locks them. The rows have one table and the
  * same key columns.
  *
- * <p>The server locks each row that it reads, also one that it then discards. For a list of keys after IN it may choose
- * to scan the table, and would then wait for other sessions' rows. So the query joins the keys to the table, and
- * dictates the order of the join and the index.
+ * <p>The server locks each row that it reads, even one that it then discards. For a list of keys after IN it may choose
+ * to scan the table, and would then wait for other sessions' rows. So the query joins the keys to the table, and forces
+ * the join order and the index.
  */
 final class MySqlRowStateReader {
 

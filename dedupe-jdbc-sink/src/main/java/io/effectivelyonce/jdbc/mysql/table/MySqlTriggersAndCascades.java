@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the foreign keys and triggers that can make a replicated table differ from its source table, where they have
- * already acted.
+ * Finds the foreign keys and triggers that can make a replicated table diverge from its source table. They have already
+ * fired in the source database.
  */
 public final class MySqlTriggersAndCascades {
     private static final String CASCADES =

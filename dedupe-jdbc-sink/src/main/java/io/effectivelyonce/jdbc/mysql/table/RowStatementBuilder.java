@@ -37,7 +37,7 @@ final class RowStatementBuilder {
     private final List<MySqlType> types;
     private final int keyColumns;
     private final List<String> omittedAutoIncrement;
-    /** The assignments that give further columns of an existing row their defaults. */
+    /** The assignments that reset further columns of an existing row to their defaults. */
     private final List<String> defaults;
 
     /** @param keyColumns the number of key columns, which come first in {@code columns} */
@@ -108,8 +108,8 @@ final class RowStatementBuilder {
 
     /**
      * Builds an upsert, which is safe only for a table with one unique key, because MySQL matches any unique key. The
-     * count of affected rows can't tell a new row from a stale one. So a version that isn't higher causes a deliberate
-     * overflow error, which {@link #foundHigherVersion} recognizes.
+     * count of affected rows can't distinguish a new row from a stale one. So a version that isn't higher causes a
+     * deliberate overflow error, which {@link #foundHigherVersion} recognises.
      *
      * <pre>{@code
      * INSERT INTO t (id, name, v) VALUES (?,?,?),(?,?,?) ON DUPLICATE KEY UPDATE name = VALUES(name),
@@ -195,8 +195,8 @@ final class RowStatementBuilder {
         if (rows.size() == 1) {
             return appendWhere(new BoundSql("DELETE FROM " + table), rows);
         }
-        // Only MariaDB runs a comment that begins with M!. The one with !80016 gives MySQL the alias that its hint
-        // names.
+        // Only MariaDB runs a comment that begins with M!. The one with !80016 declares, for MySQL, the alias that its
+        // hint references.
         BoundSql sql = new BoundSql((withoutTriggers ? "/*M! SET STATEMENT sql_safe_updates = 1 FOR */ " : "")
                 + "DELETE /*+ INDEX(t) */ FROM " + table + " /*!80016 AS t */");
         return appendOrderBy(appendWhere(sql, rows), rows).add(" LIMIT " + rows.size());

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Asks the server which texts are equal in a column's collation. By default, {@code Abc} and {@code abc} are. */
+/** Asks the server which strings are equal in a column's collation. By default, {@code Abc} equals {@code abc}. */
 public record Collations(Connection connection, PacketLimit packets) {
 
     private static boolean pads(MySqlType type) {
@@ -18,10 +18,10 @@ public record Collations(Connection connection, PacketLimit packets) {
     }
 
     /**
-     * Maps each text to a normal form that is the same for all texts that the column treats as equal. The versions of
-     * deleted rows are stored under these forms.
+     * Maps each string to a normal form that is the same for all strings that the column treats as equal. The versions
+     * of deleted rows are stored under these forms.
      *
-     * @throws RecordException if a text has a character that the column can't store
+     * @throws RecordException if a string has a character that the column can't store
      */
     public Map<String, String> comparable(Collection<String> texts, MySqlType type) throws SQLException {
         requireCharacters(texts, type);

@@ -56,7 +56,7 @@ final class MySqlBytesEncoder {
     }
 
     /**
-     * Returns the geometry in the server's internal format: the spatial reference id, followed by well-known binary.
+     * Returns the geometry in the server's internal format: the spatial reference ID, followed by well-known binary.
      */
     private static byte[] geometry(byte[] wkb, Object srid) {
         return ByteBuffer.allocate(Integer.BYTES + wkb.length)

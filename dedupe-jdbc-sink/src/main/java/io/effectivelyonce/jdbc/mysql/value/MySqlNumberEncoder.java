@@ -135,7 +135,7 @@ final class MySqlNumberEncoder {
             losses.accept(ValueLoss.DECLARED_PRECISION);
         }
         // If no column limits the scale, trailing zeros as in 1.50 are kept, because the number may become part of a
-        // text.
+        // string.
         return type.length() < 0 && number.scale() <= places && number.precision() <= MAX_DIGITS ? number : kept;
     }
 

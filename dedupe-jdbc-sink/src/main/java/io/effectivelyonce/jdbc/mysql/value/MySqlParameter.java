@@ -16,7 +16,7 @@ import org.apache.kafka.connect.data.Struct;
 /**
  * Describes how a statement uses one parameter, and converts record values accordingly: {@link #bind} has one case for
  * each use. The server would otherwise convert them silently, such as by rounding. {@code ParameterTypeResolver}
- * derives the description from the statement, with the methods that return a changed one.
+ * derives the description from the statement, using the methods that return a modified copy.
  *
  * <p>For example, the parameter in {@code SET n = if(c, :n, 0)} has the type of the column n and the use
  * {@code BRANCH}.
@@ -25,7 +25,7 @@ import org.apache.kafka.connect.data.Struct;
  *     nothing
  * @param nullIfLiteral the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none. A value
  *     that equals it becomes null, and so needn't fit the type.
- * @param midnight what a midnight with an offset means for the parameter
+ * @param midnight how the parameter interprets a timestamp at midnight with an offset
  */
 public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, LocalMidnight midnight) {
     /** Nothing is known about the parameter's use, so the value is sent in the type that it has in the record. */
@@ -54,8 +54,8 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         /** The value goes through a branch of IF or CASE, which the server may not take. */
         BRANCH,
         /**
-         * The value is read as a time. The sink converts texts in ISO 8601, rejects ambiguous dates, and leaves all
-         * other values to the server.
+         * The value is read as a date or time. The sink converts strings in ISO 8601, rejects ambiguous dates, and
+         * leaves all other values to the server.
          */
         TIME,
         /** The value becomes a member of a JSON object or an element of a JSON array. */
@@ -89,7 +89,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
         }
     }
 
-    /** Says what a text such as 2026-03-04T00:00:00+01:00 means. A date column stores its written day. */
+    /** Says what a string such as 2026-03-04T00:00:00+01:00 means. A date column stores its written day. */
     public enum LocalMidnight {
         /** The text is converted to UTC, like any other time. */
         IS_AN_INSTANT,
@@ -101,7 +101,7 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
 
     /**
      * Stands for a null or an unfit value where the server must see an exact number. In arithmetic, a bare NULL or a
-     * text is a double. That would make a double of a whole IF, and so round its other branch.
+     * string is a double. That would make a double of a whole IF, and so round its other branch.
      */
     public enum AsInteger {
         /**
@@ -204,8 +204,8 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     }
 
     /**
-     * Converts the record's timestamp, which Connect provides in milliseconds, to a time or a number, as this parameter
-     * needs it.
+     * Converts the record's timestamp, which Connect provides in milliseconds, to a temporal value or a number, as this
+     * parameter needs it.
      */
     public SelectedValue timestamp(SelectedValue millis) {
         return MySqlValues.timestamp(millis, use == Use.DIRECT || type.isNumber() ? type : MySqlType.UNKNOWN);
@@ -312,8 +312,8 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     }
 
     /**
-     * Sends a number as a text if NULLIF compares it with a string, because the number 0 would equal any text that is
-     * no number.
+     * Sends a number as a string if NULLIF compares it with a string, because the number 0 would equal any non-numeric
+     * string.
      */
     private Object asTextIfNullIfComparesText(Object bound) {
         boolean comparesWithText = nullIfLiteral.startsWith("'");
@@ -336,9 +336,9 @@ public record MySqlParameter(MySqlType type, Use use, String nullIfLiteral, Loca
     }
 
     /**
-     * Returns the type for a string that is read as a time. A whole timestamp keeps its date even if the type is TIME,
-     * and a time of day is converted only for that type. An ambiguous date gets a type so that it is rejected. Any
-     * other value is left to the server.
+     * Returns the type for a string that is read as a date or time. A whole timestamp keeps its date even if the type
+     * is TIME, and a time of day is converted only for that type. An ambiguous date gets a type so that it is rejected.
+     * Any other value is left to the server.
      */
     private MySqlType timeTypeOf(SelectedValue value) {
         if (becomesNull(value.value()) || !(value.value() instanceof String text)) {

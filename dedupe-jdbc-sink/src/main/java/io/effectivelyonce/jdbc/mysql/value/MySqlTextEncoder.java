@@ -149,7 +149,7 @@ final class MySqlTextEncoder {
 
     /**
      * Length and character set are checked here. The server would silently cut off trailing spaces, and its error for a
-     * key with an unsupported character would look like a fault of the table.
+     * key with an unsupported character would look like a problem with the table.
      */
     private static String requireFit(String text, MySqlType type) {
         if (isTooLong(text, type)) {

@@ -70,7 +70,7 @@ final class MySqlTimeEncoder {
         return text.length() > "2026-03-04".length() && MOMENT.matcher(text).matches();
     }
 
-    /** Returns whether the value is a date, or the text of a time without an offset. */
+    /** Returns whether the value is a date, or a string with a timestamp that has no offset. */
     static boolean isLocal(SelectedValue selected) {
         if (selected.value() instanceof String text) {
             Matcher parts = MOMENT.matcher(text);

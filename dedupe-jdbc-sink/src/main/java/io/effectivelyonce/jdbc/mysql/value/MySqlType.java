@@ -23,9 +23,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The type of a MySQL column, which also encodes values for that column. Equal values are encoded as the same text,
- * also after the column was widened, unless only a collation makes them equal. The versions of deleted rows are stored
- * under these texts, so the encoding must not change.
+ * The type of a MySQL column, which also encodes values for that column. Equal values are encoded as the same string,
+ * even after the column was widened, unless only a collation makes them equal. The versions of deleted rows are stored
+ * under these strings, so the encoding must not change.
  *
  * @param declared the type as in CREATE TABLE
  * @param length the length or precision; -1 if the type has none

@@ -51,8 +51,8 @@ public final class MySqlValues {
     }
 
     /**
-     * Converts the record's timestamp, which Connect provides in milliseconds, to a time, unless the column holds
-     * numbers or text.
+     * Converts the record's timestamp, which Connect provides in milliseconds, to a temporal value, unless the column
+     * holds numbers or text.
      */
     public static SelectedValue timestamp(SelectedValue millis, MySqlType type) {
         return type.isNumber() || type.family() == MySqlType.Family.TEXT

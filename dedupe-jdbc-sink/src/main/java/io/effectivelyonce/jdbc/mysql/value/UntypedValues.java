@@ -5,8 +5,8 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /**
- * Converts the values of parameters to which no column gives a type, so that the server neither rounds a value nor
- * matches a wrong row with it.
+ * Converts the values of parameters whose type no column determines, so that the server neither rounds a value nor
+ * matches the wrong row with it.
  */
 final class UntypedValues {
     /** The server compares a number and a string as doubles, which keep this many digits. */

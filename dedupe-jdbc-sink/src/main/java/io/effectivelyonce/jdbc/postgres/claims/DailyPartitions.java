@@ -18,8 +18,8 @@ import java.util.Optional;
  */
 final class DailyPartitions {
     /**
-     * Returns each partition's name, its first day and the day after its last. A bound that is no date gives null. The
-     * parameter is the table.
+     * Returns each partition's name, its first day and the day after its last. A bound that isn't a date yields null.
+     * The parameter is the table.
      */
     private static final String PARTITIONS = """
             SELECT inhrelid::regclass::text, substring(bound FROM 'FROM [(]''([^'']+)''[)]'),

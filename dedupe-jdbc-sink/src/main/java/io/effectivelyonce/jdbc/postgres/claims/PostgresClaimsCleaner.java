@@ -27,7 +27,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
 
     /**
      * Holds for a claim that was made within the last day, which is kept however old its event is. An application's own
-     * table may have claims without a time.
+     * table may have claims without a timestamp.
      */
     private static final String RECENT = "(processed_at > now() - interval '1 day') IS TRUE";
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says what PostgreSQL's types mean for claims. */
+/** Classifies PostgreSQL's column types by how they store claims. */
 final class PostgresClaimsColumns {
     private static final Pattern TEXT_LITERAL = Pattern.compile("(?s)'(.*)'::(?:text|character varying)");
     private static final Pattern NEW_VALUE =

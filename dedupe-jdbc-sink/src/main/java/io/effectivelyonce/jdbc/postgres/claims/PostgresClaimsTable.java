@@ -86,7 +86,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     /**
      * Returns the SQL that claims many events, returns the IDs of the new ones and leaves existing claims alone. With a
-     * retention and UUIDs, the SQL and its parameters are:
+     * retention period and UUIDs, the SQL and its parameters are:
      *
      * <pre>{@code
      * INSERT INTO claims (consumer, event_id, event_day)
@@ -249,7 +249,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
         return found;
     }
 
-    /** Deletes the claims of this id that were made before the given time, and returns their number. */
+    /** Deletes the claims of this ID that were made before the given time, and returns their number. */
     @Override
     protected int forget(Connection connection, EventId id, Instant before) throws SQLException {
         List<String> deleted = new ArrayList<>();
@@ -286,7 +286,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
         }
     }
 
-    /** Returns the FROM and WHERE for the claims of some ids. Its parameters are the consumer and the array of IDs. */
+    /** Returns the FROM and WHERE for the claims of some IDs. Its parameters are the consumer and the array of IDs. */
     private String fromIds() {
         return " FROM " + config.table().sql() + " AS claim WHERE consumer = ? AND event_id = ANY (?::"
                 + config.type().columnType() + "[])";

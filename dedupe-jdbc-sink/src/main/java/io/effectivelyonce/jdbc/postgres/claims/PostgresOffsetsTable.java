@@ -41,7 +41,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
 
     /**
      * Returns the statement that writes offsets and returns the previous ones. A row whose new offset is null is only
-     * read. {@link #arguments} gives the five parameters:
+     * read. {@link #arguments} returns the five parameters:
      *
      * <pre>{@code
      * WITH moved AS (SELECT * FROM unnest(?::text[], ?::int[], ?::bigint[])   -- topics, partitions, offsets

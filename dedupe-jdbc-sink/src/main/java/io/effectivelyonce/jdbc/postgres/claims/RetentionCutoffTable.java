@@ -54,7 +54,7 @@ final class RetentionCutoffTable {
     }
 
     /**
-     * Returns the query for the retention cutoff, whose only parameter is the consumer. The query gives null if no
+     * Returns the query for the retention cutoff, whose only parameter is the consumer. The query returns null if no
      * claims were ever due for deletion.
      */
     String cutoffQuery() {
@@ -69,7 +69,7 @@ final class RetentionCutoffTable {
 
     /**
      * Stores the retention cutoff before any event is claimed. Otherwise a first run over old events would apply some
-     * of them, and then find the rest too old.
+     * of them, and then find the rest outside the deduplication window.
      */
     void begin(Connection connection) throws SQLException {
         move(connection, "NOTHING");

@@ -23,7 +23,7 @@ import org.apache.kafka.connect.data.Struct;
  */
 final class LogicalTypeEncoder {
 
-    /** This flag marks the extended form of well-known binary (WKB), which contains a spatial reference id (SRID). */
+    /** This flag marks the extended form of well-known binary (WKB), which contains a spatial reference ID (SRID). */
     private static final int HAS_SRID = 0x20000000;
 
     /** Bit strings are padded to the length in their schema up to this many bits. */

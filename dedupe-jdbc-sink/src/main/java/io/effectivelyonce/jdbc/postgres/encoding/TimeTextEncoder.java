@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 
 /**
  * Encodes strings for PostgreSQL's dates and times. The server guesses the order of day and month, reads GMT+0100 as
- * 100 hours west, and silently drops a zone or a time of day for which the type has no room.
+ * 100 hours west, and silently drops a zone or a time of day that the type can't store.
  *
  * <p>Only the usual form, as in {@code 2026-03-04T10:00:00+01:00}, is ever converted. Any other spelling is sent
- * unchanged or rejected, because stored rows may be found by what the server makes of it.
+ * unchanged or rejected, because lookups of stored rows may depend on how the server interprets it.
  */
 final class TimeTextEncoder {
     private static final String FIRST_DAY = "1970-01-01T";
@@ -106,7 +106,9 @@ final class TimeTextEncoder {
         return literal;
     }
 
-    /** Returns whether a valid text, which may be an array or a range, has a time without an offset or a zone. */
+    /**
+     * Returns whether a valid string, which may be an array or a range, has a timestamp without an offset or a zone.
+     */
     static boolean lacksZone(String text) {
         String bare = text.strip();
         boolean isLiteral = bare.startsWith("{") || bare.startsWith("[") || bare.startsWith("(");
@@ -156,7 +158,7 @@ final class TimeTextEncoder {
         };
     }
 
-    /** Converts a time to UTC for a type without time zone. Logical types are stored in UTC there too. */
+    /** Converts a timestamp to UTC for a type without time zone. Logical types are stored in UTC there too. */
     private static String inUtc(String localTime, String offsetText, PostgresType type) {
         try {
             LocalDateTime local = LocalDateTime.parse(localTime);

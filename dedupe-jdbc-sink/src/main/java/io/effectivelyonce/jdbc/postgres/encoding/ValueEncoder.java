@@ -82,8 +82,8 @@ public final class ValueEncoder {
     }
 
     /**
-     * Converts the record's timestamp, which Connect provides in milliseconds, to a time if the column has a date or
-     * timestamp type.
+     * Converts the record's timestamp, which Connect provides in milliseconds, to a temporal value if the column has a
+     * date or timestamp type.
      */
     public static SelectedValue timestamp(SelectedValue millis, PostgresType type) {
         return type.isDateOrTimestamp() ? SelectedValue.of(Timestamp.SCHEMA, millis.value()) : millis;

@@ -10,7 +10,7 @@ import java.util.Optional;
  * application that single events would not disturb, and the server ends whichever session first waits for
  * {@code deadlock_timeout}. With the short timeout, the batch fails before that. Each connection has one instance.
  *
- * <p>The sink may set a timeout only while the transaction runs forms that are proved harmless. A user's trigger or
+ * <p>The sink may set a timeout only while the transaction runs SQL that is proved harmless. A user's trigger or
  * function could catch the timeout's error and skip its work. If a migration adds such code, the comparison of the
  * catalog before the commit rolls the batch back. Claims, single events and the commit loop have no such comparison, so
  * they keep the usual timeout, which is that of the role.

@@ -44,7 +44,7 @@ public final class CalledFunctions {
                     + "timestamptz,timezone,to_char,to_date,to_json,to_jsonb,to_number,to_timestamp,to_tsquery,to_tsvector,unaccent";
 
     /**
-     * These functions give the same value to all executions in a transaction, whether the executions are combined or
+     * These functions return the same value for all executions in a transaction, whether the executions are combined or
      * not.
      */
     private static final List<String> SAME_IN_TRANSACTION =

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import java.util.regex.Pattern;
 
 /**
- * Defines the one canonical way to write each value of a key type. Two different canonical texts are always different
+ * Defines the one canonical way to write each value of a key type. Two different canonical strings are always different
  * keys.
  */
 public enum CanonicalKeyFormat {

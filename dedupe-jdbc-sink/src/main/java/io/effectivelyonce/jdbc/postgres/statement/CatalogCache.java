@@ -42,7 +42,7 @@ final class CatalogCache {
         return connection;
     }
 
-    /** Runs a query that selects one boolean. A collection among the arguments is bound as an array of texts. */
+    /** Runs a query that selects one boolean. A collection among the arguments is bound as a text array. */
     boolean isTrue(String query, Object... arguments) throws SQLException {
         return cached(
                 booleans,

@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends consecutive executions of one statement in the fastest way that the statement's plan and the arguments allow:
- * as COPY, with arrays or as sums. An execution, or row, is the list of its arguments as texts.
+ * Sends consecutive executions of one statement by the fastest method that the statement's plan and the arguments
+ * allow: as COPY, with arrays or as sums. An execution, or row, is the list of its arguments as strings.
  *
  * <p>With <em>arrays</em>, one INSERT takes an array for each parameter and so writes many rows. With <em>sums</em>,
  * executions that only add amounts to the same row become one: adding 2 and then 3 becomes adding 5. Sums may in turn
- * be sent with arrays. The plan has each way only if the catalog proves that it gives the same result.
+ * be sent with arrays. The plan includes a method only if the catalog proves that it gives the same result.
  *
  * <p>The plan's <em>footprint</em> is all that an execution can read or change, and it is present whenever the plan has
- * a way or a key. Executions with different values of the <em>independent key</em> don't affect each other. The
+ * a method or a key. Executions with different values of the <em>independent key</em> don't affect each other. The
  * <em>conflict key</em> is that of an upsert, and must not occur twice in one SQL statement.
  */
 final class CombinedExecution {
@@ -106,8 +106,8 @@ final class CombinedExecution {
     /**
      * Returns whether executions may overtake executions with other keys. That usually needs canonical keys, which are
      * written in the only way that their type has, as 1 and not 01. An unconditional upsert with arrays is the
-     * exception: its first SQL statement contains each key text once, and the server rejects that statement if two
-     * texts name the same row.
+     * exception: its first SQL statement contains each key string once, and the server rejects that statement if two
+     * strings identify the same row.
      */
     private boolean mayReorder(RowKey key, List<List<String>> rows) {
         TableStatement statement = plan.footprint().orElseThrow().statement();
@@ -142,7 +142,7 @@ final class CombinedExecution {
             if (SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, e) != FailureCause.TOO_MANY_ROWS) {
                 throw e;
             }
-            // The upsert would have changed a row twice, although the texts of the batch's keys all differ.
+            // The upsert would have changed a row twice, although the batch's key strings all differ.
             ambiguousKeys = true;
             LOG.info(
                     "This connection now sends {} row by row, because records write one key in several ways.",

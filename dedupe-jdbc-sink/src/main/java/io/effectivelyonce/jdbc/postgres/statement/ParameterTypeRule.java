@@ -30,10 +30,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Demands that each parameter is plain, or has a cast. A Java application sends each value with a type, whereas here
- * PostgreSQL chooses the type from the statement. In a plain place, a column or a routine declares that type. Anywhere
- * else the server guesses: {@code :discount / 100} is a division of integers, and {@code :paid >= :total} compares
- * texts. The values can't give the type either, because JSON has no times, and writes 15.0 as 15.
+ * Requires a cast for each parameter whose type PostgreSQL would otherwise guess. A Java application sends each value
+ * with a type, whereas here PostgreSQL infers the type from the statement. A parameter needs no cast in a
+ * <em>plain</em> place, where a column or a routine declares its type. Anywhere else the server guesses:
+ * {@code :discount / 100} is an integer division, and {@code :paid >= :total} compares strings. The values can't
+ * determine the type either, because JSON has no timestamps, and writes 15.0 as 15.
  */
 public final class ParameterTypeRule {
     /**
@@ -107,7 +108,7 @@ public final class ParameterTypeRule {
     }
 
     /**
-     * Returns the message for a statement that the server can't describe. The server names only the first parameter
+     * Returns the message for a statement that the server can't describe. The server reports only the first parameter
      * without a type, and only by its number. So each such parameter is cast on trial, until the server describes the
      * statement.
      *
@@ -229,8 +230,8 @@ public final class ParameterTypeRule {
     }
 
     /**
-     * Returns the type of each column whose value is a COALESCE with one of these parameters. The server tells it for a
-     * statement in which a bare parameter replaces each such call.
+     * Returns the type of each column whose value is a COALESCE with one of these parameters. The server reports it for
+     * a statement in which a bare parameter replaces each such call.
      */
     private Map<Span, PostgresType> columnTypesOf(List<StatementParameter> parameters) throws SQLException {
         Map<Integer, Span> callsByBegin = new HashMap<>();
@@ -262,7 +263,7 @@ public final class ParameterTypeRule {
             if (SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, e).kind() == DatabaseException.Kind.ENVIRONMENT) {
                 throw e;
             }
-            // After SELECT DISTINCT or in a UNION, a column doesn't give its type to a parameter.
+            // After SELECT DISTINCT or in a UNION, a column doesn't pass its type to a parameter.
             return Map.of();
         }
         List<PostgresType> described = PostgresType.named(connection, names);

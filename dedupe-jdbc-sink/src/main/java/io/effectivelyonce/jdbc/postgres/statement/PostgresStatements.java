@@ -261,8 +261,8 @@ public final class PostgresStatements implements Statements {
     }
 
     /**
-     * Returns whether the server may now give other types to the parameters of these runs, so that a migration could
-     * explain the failure of their event. Must be called between transactions.
+     * Returns whether the server may now infer different types for the parameters of these runs, so that a migration
+     * could explain the failure of their event. Must be called between transactions.
      */
     @Override
     public boolean altered(List<StatementRun> runs) throws DatabaseException {

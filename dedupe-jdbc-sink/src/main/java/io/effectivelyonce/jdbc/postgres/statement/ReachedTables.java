@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads from the catalog what a {@link TableWrite} can run in its table, and in the tables that it reaches through
- * partitions, inheritance and cascades. Whatever can run, and is not one of the known harmless forms, is an obstacle.
- * The query is in {@code reached-tables.sql}, and {@link CatalogDigest} has to cover everything that it reads.
+ * Reads from the catalog which code a {@link TableWrite} can run in its table, and in the tables that it reaches
+ * through partitions, inheritance and cascades. Any such code is an <em>obstacle</em> unless it has a known harmless
+ * form. The query is in {@code reached-tables.sql}, and {@link CatalogDigest} has to cover everything that it reads.
  */
 public final class ReachedTables {
     private static final String QUERY = readQuery();
@@ -47,7 +47,7 @@ public final class ReachedTables {
     /**
      * @param table the OID of the column's table
      * @param cascaded whether the write reaches that table only through a foreign key
-     * @param timeByDefault whether the write may use a default that gives the column the time of the transaction
+     * @param timeByDefault whether the write may use a default that sets the column to the transaction's timestamp
      * @param microseconds whether the column is a timestamp with a precision of microseconds
      * @param revealsOrder whether the write may use a default that takes a value from a sequence or the clock
      * @param checked whether a check, a foreign key or a generated column reads the column
@@ -227,7 +227,7 @@ public final class ReachedTables {
      * Returns a restriction if only the time of the transaction shows the order of the inserted rows. A coarser
      * timestamp does not count, because events that are written one by one can share it too.
      *
-     * @param assigned the columns to which the write itself gives that time
+     * @param assigned the columns that the write itself sets to that time
      */
     public Optional<BatchRestriction> sharedTimestamp(Set<String> assigned) {
         if (!write.inserts() || triggerReadsClock || columns().stream().anyMatch(Column::revealsOrder)) {

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Lists the parameters that identify the rows which an execution changes. Different texts can mean one value, as
- * {@code 1} and {@code 01} do. So two executions are known to change different rows only if their keys are in the
- * {@link CanonicalKeyFormat}.
+ * Lists the parameters that identify the rows which an execution changes. Different strings can represent the same
+ * value, as {@code 1} and {@code 01} do. So two executions are known to change different rows only if their keys are in
+ * the {@link CanonicalKeyFormat}.
  */
 record RowKey(List<Part> parts) {
     /** @param parameter the index of the parameter that supplies the column's value */

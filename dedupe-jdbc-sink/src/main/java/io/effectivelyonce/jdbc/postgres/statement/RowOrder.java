@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 /**
- * Provides SQL conditions that tell whether the order in which different rows are inserted into a table can matter, and
+ * Provides SQL conditions that test whether the order in which different rows are inserted into a table can matter, and
  * whether one statement for many rows has the same result as one statement for each row.
  */
 public final class RowOrder {

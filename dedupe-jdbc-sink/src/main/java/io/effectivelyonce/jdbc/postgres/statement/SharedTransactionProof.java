@@ -78,7 +78,7 @@ public final class SharedTransactionProof {
         return sharedTimestamps;
     }
 
-    /** @param assigned the columns to which the statement itself gives the time of the transaction */
+    /** @param assigned the columns that the statement itself sets to the transaction's timestamp */
     private void addSharedTimestamp(StatementConfig statement, ReachedTables reached, Set<String> assigned) {
         if (!CalledFunctions.revealsOrder(statement.sql().expression())) {
             reached.sharedTimestamp(assigned).ifPresent(found -> sharedTimestamps.put(statement.position(), found));

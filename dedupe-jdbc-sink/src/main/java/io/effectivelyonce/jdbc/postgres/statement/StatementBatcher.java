@@ -46,7 +46,7 @@ final class StatementBatcher {
 
     /**
      * Runs the executions of a single event in the current transaction. Each statement is sent separately and exactly
-     * as configured, so that an error names the statement that failed, and can't come from combining executions.
+     * as configured, so that an error identifies the statement that failed, and can't come from combining executions.
      *
      * @throws DatabaseException if the server rejects a statement
      */

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Turns a statement into a branch of a DO block, which is a {@link StatementBlock} or the commit loop. The DO block
- * reads an array of texts, which contains for each execution the label of its branch and then its arguments. So values
- * are bound, and never become a part of the SQL. A branch for the label 0 and a statement with one parameter looks like
+ * reads a text array, which contains for each execution the label of its branch and then its arguments. So values are
+ * bound, and never become a part of the SQL. A branch for the label 0 and a statement with one parameter looks like
  * this:
  *
  * <pre>{@code

@@ -85,7 +85,7 @@ public final class StatementExecutor {
     }
 
     /**
-     * Returns whether the server now gives the parameters other types. A line break is appended to the SQL, because the
+     * Returns whether the server now infers different parameter types. A line break is appended to the SQL, because the
      * driver caches descriptions by their SQL.
      */
     boolean altered(Connection connection) throws SQLException {

@@ -86,7 +86,7 @@ record StatementFootprint(
         return table.reached().appending().exist();
     }
 
-    /** Returns whether the statement may give an existing row another value in this column. */
+    /** Returns whether the statement may change this column in an existing row. */
     boolean changes(String column) {
         return statement.assignments().containsKey(column)
                 || (!statement.assignments().isEmpty()

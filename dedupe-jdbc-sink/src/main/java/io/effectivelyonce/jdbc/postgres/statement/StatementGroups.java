@@ -97,7 +97,7 @@ final class StatementGroups {
     /**
      * Returns the group of each statement, by position. A group is identified by the lowest position of its statements.
      *
-     * @param used tells whether the batch has executions of a statement
+     * @param used tests whether the batch has executions of a statement
      */
     private int[] groups(Predicate<StatementExecutor> used, List<StatementRun> runs) {
         int[] groups = IntStream.range(0, statements.size()).toArray();

@@ -18,8 +18,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Determines the ways in which executions of one statement can be combined: COPY, arrays and sums. A way is used only
- * if the catalog proves that it gives the same result. For each other way, the plan keeps the reason for the log.
+ * Determines the methods by which executions of one statement can be combined: COPY, arrays and sums. A method is used
+ * only if the catalog proves that the result is the same. For each rejected method, the plan keeps the reason for the
+ * log.
  */
 final class StatementPlan {
     /** Makes {@link #attempt} log nothing if the proof fails. */

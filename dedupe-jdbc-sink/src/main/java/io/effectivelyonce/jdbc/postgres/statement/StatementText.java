@@ -42,7 +42,7 @@ record StatementText(TableStatement statement, List<String> types, Set<Token> co
     /**
      * Returns the SQL of a part of the statement, in the driver's syntax.
      *
-     * @param argument gives the SQL for the argument with a given index
+     * @param argument returns the SQL for the argument with a given index
      */
     String sql(Expression part, IntFunction<String> argument) {
         Map<Token, String> texts = new HashMap<>(replaced);

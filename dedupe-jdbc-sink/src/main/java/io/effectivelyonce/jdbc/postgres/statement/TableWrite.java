@@ -41,7 +41,7 @@ public record TableWrite(
         return new TableWrite(table, inserts, words.contains("update"), words.contains("delete"), words, supplied);
     }
 
-    /** @param inserted the columns to which an INSERT gives a value */
+    /** @param inserted the columns for which an INSERT supplies a value */
     static TableWrite of(TableStatement statement, Set<String> inserted) {
         boolean namesDefault =
                 CalledFunctions.collect(statement, Expression::names).contains("default");

@@ -57,7 +57,7 @@ final class TargetTableReader {
             """ + RowOrder.CAPTURED + " AS captured, " + RowOrder.IMMEDIATE_KEYS
             + " AS immediate_keys" + RowOrder.FROM_TABLE + OF_TABLE;
 
-    /** The FROM and WHERE clauses that give each constraint of the family as {@code k}. */
+    /** The FROM and WHERE clauses that select each constraint of the family as {@code k}. */
     private static final String FROM_CONSTRAINTS =
             RowOrder.FROM_TABLE + " JOIN pg_constraint k ON conrelid = ANY (family)" + OF_TABLE;
 

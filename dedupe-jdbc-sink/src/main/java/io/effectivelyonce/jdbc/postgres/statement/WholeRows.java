@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Tells whether a statement may read a column without naming it, which the server doesn't reveal. */
+/** Determines whether a statement may read a column without naming it, which the server doesn't reveal. */
 record WholeRows(Expression all) {
     /** The name of a table or of its alias may mean a row, unless it introduces the table or precedes a column. */
     boolean mayBeRead(Set<String> tables, Set<String> columns) {

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the changes that a foreign key or a unique key would reject at the moment, with one query for each constraint.
- * Finding them by trial would take two failed transactions for each change. The result only saves work: no change is
- * rejected unless the server has rejected it.
+ * Finding them by trial and error would take two failed transactions for each change. The result only saves work: no
+ * change is rejected unless the server has rejected it.
  */
 public final class BlockedChangeFinder {
     /**
@@ -84,10 +84,7 @@ public final class BlockedChangeFinder {
         this.lookup = new RowLookup(connection, config);
     }
 
-    /**
-     * Returns those of the changes that a constraint blocks, each with the reason. A change that is too old to be
-     * written is never blocked.
-     */
+    /** Returns those of the changes that a constraint blocks, each with the reason. A stale change is never blocked. */
     public Map<RowChange, WaitReason> among(List<RowChange> changes) throws SQLException {
         Map<RowChange, WaitReason> blocked = new HashMap<>();
         for (List<RowChange> group : byTable(changes)) {

@@ -78,7 +78,7 @@ public final class CommitLoopRowStatements {
     }
 
     /**
-     * Returns the FROM item {@code s}, which has the loop's arguments for a statement as the texts {@code c0},
+     * Returns the FROM item {@code s}, which has the loop's arguments for a statement as the text columns {@code c0},
      * {@code c1} and so on.
      */
     private static String argumentsAsRow(int columns) {

@@ -89,8 +89,8 @@ final class KeyComparison {
 
     /**
      * Returns whether the writes need no comparison of keys. If all have the same kind and columns, the first statement
-     * contains each key text once, and the server rejects it if two texts name the same row. The exception is an upsert
-     * that sets no column, which is sent with DO NOTHING.
+     * contains each key string once, and the server rejects it if two strings identify the same row. The exception is
+     * an upsert that sets no column, which is sent with DO NOTHING.
      */
     private static boolean needNoKeys(List<Step> steps) {
         RowWrite first = steps.get(0).write();

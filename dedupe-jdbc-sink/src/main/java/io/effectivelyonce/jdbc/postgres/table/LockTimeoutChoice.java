@@ -6,7 +6,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
 
-/** Gives a batch of table mode the short {@link LockTimeout}, if it runs no code of the user's. */
+/**
+ * Applies the short {@link LockTimeout} to a batch in table mode, provided that the batch runs no user-defined code.
+ */
 final class LockTimeoutChoice {
 
     private final Function<TableDefinition, RowBatching> batching;

@@ -29,9 +29,9 @@ import org.apache.kafka.connect.data.Timestamp;
 /**
  * Chooses, checks and widens column types on PostgreSQL.
  *
- * <p>A type has two spellings here. A <em>field's</em> type is the SQL name that {@link ColumnTypeMapper} gives it,
- * such as {@code integer} or {@code integer[]}. A <em>column's</em> type is the catalog's name, such as {@code int4} or
- * {@code _int4}. A column's modifier encodes its length or precision, and is negative if it has none.
+ * <p>Two kinds of type name are used here. A <em>field's</em> type is the SQL name that {@link ColumnTypeMapper}
+ * chooses for it, such as {@code integer} or {@code integer[]}. A <em>column's</em> type is the catalog's name, such as
+ * {@code int4} or {@code _int4}. A column's modifier encodes its length or precision, and is negative if it has none.
  */
 final class PostgresColumnTypeRules implements ColumnTypeRules {
     private static final int MAX_NAME_LENGTH = 63;
@@ -63,7 +63,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             Set.of("int2", "int4", "float4"));
 
     /**
-     * For each of these column types, the pattern of the texts that PostgreSQL returns exactly as they were written.
+     * For each of these column types, the pattern of the strings that PostgreSQL returns exactly as they were written.
      */
     private static final Map<String, Pattern> CANONICAL = Map.of(
             "bool", Pattern.compile("true|false"),
@@ -158,7 +158,7 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
 
     @Override
     public boolean converts(Schema field, ColumnShape column) {
-        // Connect's Timestamp type is exempt, because it doesn't tell whether the source column has a time zone.
+        // Connect's Timestamp type is exempt, because it doesn't indicate whether the source column has a time zone.
         return !Timestamp.LOGICAL_NAME.equals(field.name())
                 && VALUE_CHANGING_COLUMNS
                         .getOrDefault(ColumnTypeMapper.of(field), Set.of())

@@ -25,7 +25,7 @@ import java.util.function.Function;
  * {@code table_name} is the target table's name in SQL with its schema, and {@code row_key} is a JSON array of the
  * key's values in the order of the key.
  *
- * <p>All statements take the values of a key as the texts {@code s.c0}, {@code s.c1} and so on.
+ * <p>All statements take the values of a key as the text columns {@code s.c0}, {@code s.c1} and so on.
  */
 final class PostgresDeletedRowsTable extends DeletedRowsTable {
 
@@ -92,8 +92,8 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
     }
 
     /**
-     * Joins all keys to the table at once. This join and {@link #versionSubquery} must find the same entries, or a
-     * deleted row could return. The column {@code ord} is the position of a change, counted from 1.
+     * Joins all keys to the table at once. This join and {@link #versionSubquery} must find the same entries. Otherwise
+     * a deleted row could reappear. The column {@code ord} is the position of a change, counted from 1.
      */
     @Override
     protected List<OptionalLong> versions(List<EncodedChange> rows) throws SQLException {
@@ -109,7 +109,7 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
     }
 
     /**
-     * Returns a subquery for the version with which one row was last deleted, which gives null if none is stored. It
+     * Returns a subquery for the version with which one row was last deleted, which returns null if none is stored. It
      * must find the same entry as the join in {@link #versions}.
      *
      * @param tableNameSql an SQL expression for the target table's name
@@ -150,7 +150,7 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
 
     /**
      * Returns the statement that stores each entry again under its new key, if the new type changes the key's JSON. In
-     * JSON, all numbers have one form, and so have all texts. A date or a time has the form of its type.
+     * JSON, all numbers have one form, and so have all strings. A date or a time has the form of its type.
      */
     @Override
     protected Optional<String> fixForNewKeyType(TableDefinition table, List<String> key, String column, String type)

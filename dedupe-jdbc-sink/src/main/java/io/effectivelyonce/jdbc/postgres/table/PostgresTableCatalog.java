@@ -131,7 +131,8 @@ final class PostgresTableCatalog implements TableCatalog {
     }
 
     /**
-     * Returns the problem that the table's triggers or cascades cause in a copy, unless this session switches them off.
+     * Returns the problem that the table's triggers or cascades cause in a CDC replica, unless this session switches
+     * them off.
      */
     @Override
     public Optional<String> replicaProblem(TableConfig config, Set<TableName> written) throws SQLException {

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * Finds the foreign keys and triggers that can make a replicated table differ from its source table, and switches them
- * off if configured. They have already acted in the source database, and Kafka keeps no order between the changes of
+ * off if configured. They have already fired in the source database, and Kafka doesn't preserve the order of changes to
  * different rows.
  *
  * <p>The <em>replica role</em> is the setting {@code session_replication_role = replica}, which switches them off, and
@@ -27,7 +27,7 @@ public final class PostgresTriggersAndCascades {
     private static final String IS_REPLICA = "SELECT current_setting('session_replication_role') = 'replica'";
 
     /**
-     * Tries the setting and ignores the error of a missing privilege. The catalog can't tell whether it is allowed,
+     * Tries the setting and ignores the error of a missing privilege. The catalog doesn't show whether it is allowed,
      * because it doesn't list the rights of administrator roles on managed servers.
      */
     private static final String TRY_REPLICA =

@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Says how table mode may write the rows of one table within a shared transaction.
+ * Determines how table mode may write the rows of one table within a shared transaction.
  *
  * <p>The server inserts the rows of a statement one after the other, and checks a unique key that isn't deferrable for
  * each row. So with further unique keys, an upsert of many rows in the order of their events equals single upserts.
  *
- * @param runsOnlyHarmlessCode whether a write runs no code of the user's that could notice a short lock timeout; see
+ * @param runsOnlyHarmlessCode whether a write runs no user-defined code that could notice a short lock timeout; see
  *     {@link ReachedTables#runsOnlyHarmlessCode}
  * @param keepsOrder whether even different rows have to be written in the order of their events
  * @param rowByRow a clause that says why each row needs a statement of its own; empty if rows may share a statement

@@ -44,7 +44,7 @@ final class RowSqlBuilder {
     }
 
     /**
-     * @param source gives the SQL for the input rows {@code s}, with the given number of text columns {@code c0},
+     * @param source returns the SQL for the input rows {@code s}, with the given number of text columns {@code c0},
      *     {@code c1} and so on
      */
     RowSqlBuilder(Optional<String> versionColumn, IntFunction<String> source) {

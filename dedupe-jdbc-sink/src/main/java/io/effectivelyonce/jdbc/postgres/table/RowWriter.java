@@ -238,8 +238,9 @@ final class RowWriter {
     }
 
     /**
-     * Lets the server find keys such as 1.0 and 1.00 that name the same row. If all writes have one form, this is
-     * normally skipped: the first round is then one statement, and the server rejects an upsert that names a row twice.
+     * Lets the server find keys such as 1.0 and 1.00 that identify the same row. If all writes have one form, this is
+     * normally skipped: the first round is then one statement, and the server rejects an upsert that affects a row
+     * twice.
      */
     private List<WritePlanner.Step> compareKeysUnlessOneForm(List<WritePlanner.Step> steps) throws SQLException {
         return KeyComparison.withComparableKeys(connection, steps);
