@@ -10,8 +10,8 @@ import io.debezium.spi.schema.DataCollectionId;
 import java.util.Map;
 
 /**
- * Adds a task's coordinator to its beans, where the snapshot mode finds it. Debezium hands the coordinator only to
- * providers of signal actions, so this class is one, without any action.
+ * Registers a task's coordinator as a bean, so that the snapshot mode can find it. Debezium passes the coordinator only
+ * to signal action providers, so this class is such a provider, although it has no actions.
  */
 public final class CoordinatorRegistration implements SignalActionProvider {
     static final String BEAN = "io.effectivelyonce.debezium.coordinator";

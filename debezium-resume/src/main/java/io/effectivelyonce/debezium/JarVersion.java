@@ -7,7 +7,9 @@ import java.util.jar.JarInputStream;
 import java.util.jar.Manifest;
 import org.slf4j.LoggerFactory;
 
-/** Logs the same first line as the other plugins. This jar is installed alone, so it can't use their shared code. */
+/**
+ * Logs the same startup line as the other plugins. This jar is installed on its own, so it can't use their shared code.
+ */
 final class JarVersion {
     private static final String UNKNOWN = "unknown";
 

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Keeps Debezium from confirming an offset of the previous server to the slot. At each commit and at its stop, a task
- * reads the stored offset again and confirms it. If the task has published nothing since a failover, that would move
- * the slot past unpublished changes, and the next start would lose them.
+ * Keeps Debezium from confirming an offset from the previous server to the replication slot. On each commit and on
+ * shutdown, a task rereads the stored offset and confirms it. If the task has published nothing since a failover, that
+ * would move the slot past unpublished changes, and the next start would lose them.
  *
  * <p>The filter assumes that Connect stores at most one more offset of the earlier connection. Without exactly-once
- * support, an outage of Kafka at that time could break that.
+ * support, a Kafka outage at that moment could violate this assumption.
  */
 final class OffsetCommitFilter implements InvocationHandler {
     /**

@@ -8,12 +8,12 @@ import java.sql.SQLException;
 import java.util.Map;
 
 /**
- * The snapshot mode {@code initial}, except that Debezium continues at its replication slot unless the server's log has
- * the transaction of the stored offset. After a failover or a restore, the offset can lie in a part of the log that was
- * lost, and PostgreSQL would omit all new transactions below it.
+ * A snapshot mode that behaves like {@code initial}, except that Debezium resumes at its replication slot unless the
+ * server's write-ahead log contains the stored offset's transaction. After a failover or a restore, the offset can
+ * point into a part of the log that was lost, and PostgreSQL would skip all new transactions below it.
  *
- * <p>Debezium loads this class for every connector, whatever its mode. So this class uses only Debezium's interfaces
- * for extensions, and leaves the internal classes to others.
+ * <p>Debezium loads this class for every connector, whatever its mode. So this class uses only Debezium's extension
+ * interfaces, and leaves the use of Debezium's internals to other classes.
  *
  * <p>With {@code lsn.flush.mode=connector_and_driver} in place of a transactional heartbeat, the slot can stop
  * advancing after a restart. An offset that was set by hand, or that lacks {@code lsn_commit}, isn't found in the log,

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Limits how often a worker searches a slot for one offset without streaming afterwards. Debezium's connections are
- * idle during a search. If a proxy closes them for that, Debezium starts again, and would search again for ever. Each
+ * idle during a search. If a proxy closes them as idle, Debezium restarts, and would repeat the search forever. Each
  * start has its own instance.
  */
 final class SearchLimit {

@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The offset at which a task will begin to stream. It changes only in memory, so a task that dies before its first
- * commit leaves the next task the same decision.
+ * commit leaves the same decision to the next task.
  *
  * <p>After a failover, the stored offset may belong to a part of the write-ahead log that was lost. So the task
  * <i>searches</i> the replication slot for the offset's transaction, by its ID and commit time. If the search finds it,
- * the offset stays; otherwise it moves to the slot's position. A search can take long, and {@link SearchLimit} keeps it
- * from being repeated for ever.
+ * the offset stays; otherwise it moves to the slot's position. A search can take a long time, and {@link SearchLimit}
+ * keeps it from being repeated forever.
  */
 final class StartOffset {
     private static final Logger LOG = LoggerFactory.getLogger(StartOffset.class);

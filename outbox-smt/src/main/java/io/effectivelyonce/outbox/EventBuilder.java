@@ -14,7 +14,7 @@ import org.apache.kafka.connect.header.Headers;
  * Builds the event from an outbox row, or throws an {@link io.effectivelyonce.outbox.row.InvalidRowException}. Doesn't
  * change the record.
  *
- * @param binaryKeys decides what becomes of a key of bytes
+ * @param binaryKeys determines how a binary key is represented
  * @param payload reads the payload of a row
  * @param route determines the topic
  * @param time determines the timestamp
@@ -22,7 +22,7 @@ import org.apache.kafka.connect.header.Headers;
  * @param envelope wraps the payload together with other columns, or null if the payload itself is the value
  * @param partition determines the partition
  * @param tombstones whether an empty payload becomes a tombstone
- * @param limits checks for events that the producer may refuse or wait for
+ * @param limits checks for events that the producer may reject or block on
  */
 record EventBuilder(
         BinaryIds binaryKeys,

@@ -47,7 +47,8 @@ record InvalidRowReader(
 
     /**
      * The text of each column that the event would have used, except for the payload; null for a null. Other columns of
-     * a table may not be meant for Kafka. A logical message gives all its members, because it is stored nowhere else.
+     * a table may not be meant for Kafka. A logical message contributes all its members, because it is stored nowhere
+     * else.
      */
     Map<String, String> columns(ConnectRecord<?> record) {
         OutboxRow row;

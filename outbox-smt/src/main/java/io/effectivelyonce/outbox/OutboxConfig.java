@@ -135,7 +135,7 @@ final class OutboxConfig {
 
     /**
      * The columns that events use besides those that every outbox has. The class RouterOptions of outbox-source has the
-     * same list, so a new option that names a column belongs there too.
+     * same list, so a new option that refers to a column belongs there too.
      */
     private List<String> additionalColumns() {
         Stream<String> named = Stream.of(

@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
  * Turns the captured rows of outbox tables into events: routed to the topic of their aggregate, keyed by the aggregate
  * ID, with their ID, type and version in headers.
  *
- * <p>Has the options of Debezium's EventRouter and produces the same events; the documentation lists the differences. A
- * row that can't become an event causes an {@link InvalidRowException}, which is handled according to
- * {@code behavior.on.invalid.row}. Records that are not a change of a row are handed on unchanged. Records and their
- * headers are never modified in place.
+ * <p>It has the options of Debezium's EventRouter and produces the same events; the documentation lists the
+ * differences. A row that can't become an event causes an {@link InvalidRowException}, which is handled according to
+ * {@code behavior.on.invalid.row}. Records that are not a change of a row are passed through unchanged. Records and
+ * their headers are never modified in place.
  *
  * @param <R> the kind of record
  */
@@ -180,7 +180,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
         }
     }
 
-    /** The log names the row by its table and event ID, because a source's offset may contain values. */
+    /** The log identifies the row by its table and event ID, because a source's offset may contain values. */
     private R event(R record, OutboxRow row) {
         R event = events.event(record, row);
         if (LOGGER.isDebugEnabled() && event != null) {

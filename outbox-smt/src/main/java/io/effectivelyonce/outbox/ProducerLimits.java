@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds rows whose events the producer may not be able to send. The producer stops the connector if an event is too
- * large, and waits forever for a partition that the topic doesn't have. In both cases it doesn't name the row.
+ * Detects rows whose events the producer may be unable to send. The producer fails the task if an event is too large,
+ * and waits forever for a partition that the topic doesn't have. In neither case does it identify the row.
  */
 final class ProducerLimits {
     private static final String LARGE_EVENT =
@@ -110,7 +110,7 @@ final class ProducerLimits {
                 && ValueSize.MAX_PER_CHAR * text.length() <= LARGE;
     }
 
-    /** Logs each new highest partition, so that the last such line names the row for which the producer waits. */
+    /** Logs each new highest partition, so that the last such line identifies the row for which the producer waits. */
     private void logHigherPartition(OutboxRow row, ConnectRecord<?> event) {
         int partition = event.kafkaPartition();
         AtomicInteger highest = highestPartitions.get(event.topic(), topic -> new AtomicInteger(-1));

@@ -20,11 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends invalid rows to a separate topic, in the same transaction as the events around them. Key and value have the
- * types that the event would have had, so that the connector's converters can write them. Headers have the other
- * columns from which the event can be rebuilt. A row that is too large for the topic stops the connector, so the
- * columns of a large record first take the place of the reason, which the log has too. Columns that still don't fit are
- * left out only if the user has limited the size of events.
+ * Sends invalid rows to a separate topic, in the same transaction as the events around them. The key and the value have
+ * the types that the event would have had, so that the connector's converters can write them. Headers carry the other
+ * columns from which the event can be rebuilt.
+ *
+ * <p>A record that is too large for the topic fails the task. A large record therefore first shortens the reason, which
+ * is also logged, to make room for the columns. Columns that still don't fit are omitted only if the user has limited
+ * the event size.
  */
 record QuarantineHandler(String topic, InvalidRowReader rows, BinaryIds binaryKeys, ProducerLimits limits)
         implements InvalidRowHandler {

@@ -1,8 +1,9 @@
 package io.effectivelyonce.outbox;
 
 /**
- * Text that limits how often it is read. For some regular expressions the time doubles with each character of a text
- * that they don't match. The task would hang there without a message, and nothing could stop it.
+ * A character sequence that limits how often its characters are read, to stop catastrophic backtracking. Some regular
+ * expressions take exponential time on input that they don't match. The task would then hang without a message, and
+ * nothing could interrupt it.
  */
 final class ReadLimitedCharSequence implements CharSequence {
     /** Thrown to the matcher when the limit is reached. */

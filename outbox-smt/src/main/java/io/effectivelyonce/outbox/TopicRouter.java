@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /**
  * Determines the topic of an event. If the whole route value matches the regular expression, the topic is the
- * replacement; otherwise it is the route value itself. A name that the broker would refuse makes the row invalid,
- * because the producer would otherwise fail the task, whatever the options say.
+ * replacement; otherwise it is the route value itself. A name that the broker would reject makes the row invalid,
+ * because the producer would otherwise fail the task, regardless of the configuration.
  */
 final class TopicRouter {
     private final Pattern regex;

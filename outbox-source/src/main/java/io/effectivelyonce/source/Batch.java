@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rows of one poll, and which of them Kafka has confirmed. Thread-safe, because the producer's thread may confirm.
+ * The rows of one poll, and which of them Kafka has confirmed. Thread-safe, because the producer's thread may confirm
+ * rows.
  *
  * <p>A row's <em>position</em> is its index in the batch. For each row, Connect applies the transforms, hands the
  * record to the producer ({@link #sending}) unless a transform has dropped it, and finally confirms it as sent or
@@ -184,7 +185,9 @@ final class Batch {
         }
     }
 
-    /** Names the batch by its ID, which is its source offset, and by the primary keys of its first and last rows. */
+    /**
+     * Identifies the batch by its ID, which is its source offset, and by the primary keys of its first and last rows.
+     */
     @Override
     public String toString() {
         return rows.isEmpty()
@@ -215,9 +218,9 @@ final class Batch {
     }
 
     /**
-     * Names the rows that may hold up the others, since the producer's errors name none. Empty if all are confirmed.
-     * All their known topics are named, oldest first, because in a transaction a later record holds up the earlier
-     * ones.
+     * Describes the rows that may hold up the others, since the producer's errors identify none. Empty if all are
+     * confirmed. All their known topics are listed, oldest first, because in a transaction a later record holds up the
+     * earlier ones.
      */
     synchronized Optional<String> describeUnconfirmed() {
         List<String> waiting = unconfirmedTopics();

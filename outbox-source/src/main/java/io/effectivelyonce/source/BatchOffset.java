@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A source offset: Kafka has this number of the first rows of a batch, except the dropped ones. It counts rows, because
- * a stop can commit part of a batch.
+ * A source offset, which records how many of a batch's first rows are in Kafka, apart from the dropped ones. It counts
+ * rows, because a task that is stopping can commit part of a batch.
  *
  * @param dropped a bit for each row whose record Connect didn't send, as hexadecimal bytes; empty if there is none
  */

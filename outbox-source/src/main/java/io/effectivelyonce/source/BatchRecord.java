@@ -5,7 +5,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** The record of a row, which tells its batch what Connect does with it. */
+/** The source record for a row, which reports to its batch what Connect does with it. */
 final class BatchRecord extends TrackedRecord {
     private final Batch batch;
     private final int index;

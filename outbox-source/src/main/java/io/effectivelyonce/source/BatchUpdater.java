@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the rows of a batch as published, by an UPDATE or a DELETE, and checks that they are no longer pending.
- * Otherwise they would be published without end.
+ * Marks the rows of a batch as published, with an UPDATE or a DELETE, and checks that they are no longer pending.
+ * Otherwise they would be published forever.
  *
- * <p>A row is <em>pending</em> while the source's query selects it. {@link ReadRows} has three things for each row as
+ * <p>A row is <em>pending</em> while the source's query selects it. {@link ReadRows} holds three things for each row as
  * it was read: its key, a <em>digest</em> of its values, and the ID of the transaction that wrote it. A row is updated
- * only if it is unchanged, which its transaction ID shows cheaply, and otherwise its digest. A key alone isn't enough,
- * because after a failover a serial key can belong to another event.
+ * only if it is unchanged, which is checked cheaply by its transaction ID, with its digest as the fallback. A key alone
+ * isn't enough, because after a failover a serial key can belong to another event.
  */
 final class BatchUpdater {
     private static final Logger LOG = LoggerFactory.getLogger(BatchUpdater.class);
@@ -56,7 +56,7 @@ final class BatchUpdater {
      *     the source keeps its unfinished batches
      */
     void setAsPublished(Outbox outbox, String batch, ReadRows read, boolean removeStoredBatch) throws SQLException {
-        // A server that lacks the batch has lost commits, and gives out the IDs of their transactions again.
+        // A server that lacks the batch has lost commits, and reuses their transaction IDs.
         boolean serverHasBatch = removeStoredBatch && outbox.state().remove(connection, batch);
         // So a row's transaction ID (xmin in PostgreSQL) shows that it is unchanged only if the server has the batch.
         ReadRows rows = serverHasBatch ? read : read.withoutTransactionIds();

@@ -8,7 +8,7 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** Gives rows the form of Debezium's change events, which outbox-smt reads. */
+/** Converts rows to the format of Debezium's change events, which outbox-smt reads. */
 final class ChangeEvents {
     private static final Schema SOURCE = SchemaBuilder.struct()
             .name("io.effectivelyonce.source.Source")

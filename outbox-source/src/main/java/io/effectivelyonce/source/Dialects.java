@@ -5,7 +5,7 @@ import io.effectivelyonce.source.mysql.MySqlDialect;
 import io.effectivelyonce.source.postgres.PostgresDialect;
 import io.effectivelyonce.source.table.Dialect;
 
-/** The one place that asks which database a connector has. */
+/** Selects the dialect for a connector. This is the only place that checks which database the connector uses. */
 final class Dialects {
     private Dialects() {}
 

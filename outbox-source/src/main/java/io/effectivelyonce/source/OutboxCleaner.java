@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes rows after their retention, once a minute and in small transactions. It has its own connection, so that no
- * poll waits for it.
+ * Deletes rows after their retention period, once a minute and in small transactions. It has its own connection, so
+ * that no poll waits for it.
  */
 final class OutboxCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxCleaner.class);

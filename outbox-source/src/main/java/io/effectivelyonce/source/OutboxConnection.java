@@ -9,7 +9,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Short transactions on an outbox beside those of the polls. It connects when it is used, and again after a failure.
+ * Runs short transactions on an outbox, separately from the polls. It connects on demand, and reconnects after a
+ * failure.
  */
 final class OutboxConnection implements AutoCloseable {
     private static final int PING_SECONDS = 5;

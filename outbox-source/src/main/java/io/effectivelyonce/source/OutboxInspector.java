@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** Answers the command's questions about the outbox of a connector's configuration, and changes nothing. */
+/** Provides the CLI with read-only access to the outbox of a connector configuration. */
 public final class OutboxInspector implements AutoCloseable {
     /**
      * A stalled task renews the status row of its stall more often, so an older row is that of a task that has ended.
@@ -123,10 +123,7 @@ public final class OutboxInspector implements AutoCloseable {
         return config.interval().multipliedBy(2).plus(StallWatcher.PATIENCE).plus(LOOK);
     }
 
-    /**
-     * Gives the consumer the rows with these event IDs, in the order of the primary key. No transaction is open
-     * meanwhile.
-     */
+    /** Passes the rows with these event IDs to the consumer, in primary key order. No transaction is open meanwhile. */
     public void withIds(Collection<String> ids, Consumer<Entry> consumer) throws SQLException {
         search(table -> RowSearch.oneOf(table.column(idColumn()), ids), consumer);
     }

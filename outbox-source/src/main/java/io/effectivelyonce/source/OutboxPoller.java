@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the outbox on the task's thread: when a poll is due, how many rows it asks for, and what happens after a
- * failure.
+ * Polls the outbox on the task thread. It decides when a poll is due, how many rows to request, and what happens after
+ * a failure.
  */
 final class OutboxPoller {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxPoller.class);

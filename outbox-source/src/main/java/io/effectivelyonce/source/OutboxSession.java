@@ -32,17 +32,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transactions of a task on one connection. None stays open while Kafka answers. After a failure the session must
- * be closed.
+ * Runs a task's transactions on one connection. No transaction stays open while the task waits for Kafka. After a
+ * failure the session must be closed.
  *
  * <p>A poll reads pending rows, and stores their keys and digests in the database as the <i>stored batch</i>. A row's
  * <i>digest</i> is a hash of its key and of the values that reach its record. Connect then <i>confirms</i> each row,
- * either as <i>sent</i> to Kafka or as <i>dropped</i>, for example by a transform. The next poll sets the rows as
- * published and removes the stored batch. If the task dies before that, the offset in Kafka names the stored batch and
- * says which of its rows were sent, and the next task sets those as published in {@link #recover}.
+ * either as <i>sent</i> to Kafka or as <i>dropped</i>, for example by a transform. The next poll marks the rows as
+ * published and removes the stored batch. If the task dies before that, the offset in Kafka identifies the stored batch
+ * and records which of its rows were sent, and the next task marks those as published in {@link #recover}.
  *
- * <p>The outbox's definition is read again after a difference, after ten seconds, and on a new connection. So every
- * call of {@link #beginWithRecentDefinition} or {@link #read} may replace the fields that {@link #readDefinition} sets.
+ * <p>The outbox's definition is reread after the table has been altered, after ten seconds, and on a new connection. So
+ * every call of {@link #beginWithRecentDefinition} or {@link #read} may replace the fields that {@link #readDefinition}
+ * sets.
  */
 final class OutboxSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxSession.class);

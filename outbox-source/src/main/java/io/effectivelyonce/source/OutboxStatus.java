@@ -8,9 +8,10 @@ import java.util.Optional;
 /**
  * The backlog of an outbox, for operators.
  *
- * @param oldest the age of the oldest unpublished row; empty if there is none, or if no column tells it
- * @param leftAlone the rows that neither wait nor are published; empty if there is none
- * @param advice the text about those rows, and what the table lacks for a certain order and fast polls, with the SQL
+ * @param oldest the age of the oldest unpublished row; empty if there is none, or if no column records it
+ * @param leftAlone the rows that are neither waiting nor published; empty if there is none
+ * @param advice advice about those rows, and about what the table lacks for a reliable order and fast polls, including
+ *     the SQL
  */
 public record OutboxStatus(
         String table, long unpublished, Optional<Duration> oldest, Optional<LeftAlone> leftAlone, List<String> advice) {

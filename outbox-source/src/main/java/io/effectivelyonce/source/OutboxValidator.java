@@ -25,7 +25,10 @@ import java.util.Optional;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigValue;
 
-/** Checks a configuration against the database. It runs the task's own statements for no rows, and rolls them back. */
+/**
+ * Checks a configuration against the database. It runs the task's own statements without matching any rows, and rolls
+ * them back.
+ */
 final class OutboxValidator {
 
     private final SourceConfig config;

@@ -4,9 +4,10 @@ import java.time.Duration;
 
 /**
  * Chooses the pause after a poll that has found no backlog. Polls become slow while a long transaction keeps the
- * database from removing old versions of published rows, and at the usual interval they would keep a session busy. Only
- * the server's search in an empty outbox lengthens the pause, because a poll that waits for the network costs the
- * server nothing, and one that publishes rows is needed.
+ * database from removing old versions of published rows, and at the usual interval they would keep a session busy.
+ *
+ * <p>Only the time that the server spends searching an empty outbox lengthens the pause. A poll that waits for the
+ * network costs the server nothing, and a poll that publishes rows is necessary.
  */
 final class PollPause {
     /** Slow searches take at most a fifth of the time, up to the longest pause. */

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the pending rows of an outbox table as change events for outbox-smt, and sets each row as published when
- * Kafka has it.
+ * Publishes the pending rows of an outbox table as change events for outbox-smt, and marks each row as published once
+ * Kafka has acknowledged it.
  */
 public final class PollingOutboxSourceConnector extends SourceConnector {
     private static final Logger LOG = LoggerFactory.getLogger(PollingOutboxSourceConnector.class);

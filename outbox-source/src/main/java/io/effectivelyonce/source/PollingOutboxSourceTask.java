@@ -134,7 +134,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     /**
      * After a commit, Connect confirms every record of a batch, or none if it has dropped them all. But Kafka's
      * producer can report a commit without the last records, if its thread is held up just after it has found nothing
-     * to send. Their rows must not be marked as published, or their events would be lost.
+     * to send. Their rows must not be marked as published, because their events would then be lost.
      */
     private void requireWholeTransaction() {
         if (batch.isPartlyConfirmed()) {
@@ -192,8 +192,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
     }
 
     /**
-     * A record without metadata was dropped. If another poll follows, a transform has done that, and the poll sets its
-     * row as published too, or it would be read forever. Nothing else changes such a row.
+     * A record without metadata was dropped. If another poll follows, a transform has done that, and the poll marks its
+     * row as published too. Otherwise the row would be read forever. Nothing else changes such a row.
      */
     @Override
     public void commitRecord(SourceRecord record, RecordMetadata metadata) {

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Decides when a task needs a new producer, because the brokers may forget its transactional ID. They do so after a
+ * Decides when a task needs a new producer, because the brokers may expire its transactional ID. They do so after a
  * long <em>silence</em>, which is the time since the last transaction with records, and the producer's next batch then
  * fails. Only a restart gives a task a new producer, so the task requests one from {@link TaskRestarter}.
  *
  * <p>The task calls {@link #sending} before each batch and {@link #transactionEnded} after it. After an empty poll it
- * asks {@link #becomesTooLong}, and when it stops with an unconfirmed batch it asks {@link #mayExplainFailure}.
+ * calls {@link #becomesTooLong}, and when it stops with an unconfirmed batch it calls {@link #mayExplainFailure}.
  */
 final class ProducerSilence {
     /** After this silence the task is restarted. It is well within the week that brokers wait by default. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Why a task gets nowhere, as it has stored in a status row of the database.
+ * The reason why a task is making no progress, which the task stores in a status row in the database.
  *
  * @param topics the topics of the records that Kafka hasn't confirmed; none if the database is the cause
  */

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While a task doesn't poll, because it is paused or held up, this keeps the age metric true and stores the cause for
- * the command.
+ * Keeps the age metric up to date while a task isn't polling, because it is paused or blocked. It also stores the cause
+ * for the CLI.
  */
 final class StallWatcher implements AutoCloseable {
     /** How long a poll may be overdue, and how often the watcher then looks. */

@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs in the connector, and hands on a task's request for a restart.
+ * Runs in the connector, and forwards a task's restart request to Connect.
  *
- * <p>Brokers forget a transactional ID that has been silent for a week, and its producer then fails. Only a restart
- * gives a task a new producer, only the connector can cause one, and it may run on another worker. A heartbeat would
- * need a topic of its own, and would end when the connector is paused.
+ * <p>Brokers expire a transactional ID that has been idle for a week, and its producer then fails. Only a restart gives
+ * a task a new producer, but only the connector can trigger a restart, and the connector may run on another worker. A
+ * heartbeat would need a topic of its own, and would end when the connector is paused.
  */
 final class TaskRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(TaskRestarter.class);
@@ -32,7 +32,7 @@ final class TaskRestarter {
 
     private TaskRestarter() {}
 
-    /** Gives the ID of the pending request to the consumer, every few seconds until the thread is interrupted. */
+    /** Passes the ID of the pending request to the consumer, every few seconds until the thread is interrupted. */
     static void run(Map<String, String> configured, Consumer<String> restart) throws InterruptedException {
         TimeUnit.SECONDS.sleep(INTERVAL_SECONDS);
         SourceConfig config = SourceConfig.of(configured);

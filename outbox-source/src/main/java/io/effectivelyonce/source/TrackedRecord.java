@@ -6,8 +6,8 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
- * A record that reports the topic which each transform gives it. Connect tells a task the topic only when Kafka has the
- * record.
+ * A record that reports the topic that each transform assigns to it. Connect itself reports the topic to a task only
+ * once Kafka has acknowledged the record.
  */
 class TrackedRecord extends SourceRecord {
     private final Consumer<String> onTopic;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.core;
 
 /**
- * The parts of the plugins' errors that the CLI recognises. Connect passes an error on only as text, in a task's status
- * or in a dead letter. That text may come from an earlier release, so these values must not change.
+ * The fragments of the plugins' error messages that the CLI matches on. Connect exposes an error only as a string, in a
+ * task's status or in a dead letter. That string may come from an earlier release, so these values must not change.
  */
 public final class MessageParts {
 

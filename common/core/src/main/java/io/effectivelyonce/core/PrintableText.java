@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Keeps an ID, a key or a name from beginning a new line of a log, and from controlling a terminal. */
+/** Sanitises an ID, a key or a name, so that it cannot start a new log line or send control sequences to a terminal. */
 public final class PrintableText {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A command of the CLI that a message prints for an operator to paste into a shell. This class is immutable. */
+/** A CLI command that is included in a message, for an operator to paste into a shell. This class is immutable. */
 public final class PrintedCommand {
     /** No shell gives these characters a meaning. An equals sign at the beginning has one in zsh. */
     private static final Pattern PLAIN = Pattern.compile("(?!=)[\\p{L}\\p{N}_.,:/@+=-]+");

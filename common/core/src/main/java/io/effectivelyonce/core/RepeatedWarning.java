@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Decides when a lasting problem is logged: at once, then once a minute, and earlier if the reason changes, but at most
- * every ten seconds. This class is thread-safe.
+ * Throttles the warnings about a persistent problem. The problem is logged immediately and then once a minute. If the
+ * reason changes, it is logged sooner, but at most every ten seconds. This class is thread-safe.
  */
 public final class RepeatedWarning {
     private static final Duration AGAIN = Duration.ofMinutes(1);

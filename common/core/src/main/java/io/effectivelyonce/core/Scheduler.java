@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Gives a task its clock, threads, waits and random jitter. A simulation replaces this interface, so that a seed
+ * Provides a task's clock, threads, waits and random jitter. A simulation replaces this interface, so that a seed
  * decides the order of all events.
  */
 public interface Scheduler extends InstantSource {

@@ -1,2 +1,2 @@
-/** What every plugin needs, whether it is a sink, a source or a transform. */
+/** Code shared by all plugins: sinks, sources and transforms. */
 package io.effectivelyonce.core;

@@ -15,7 +15,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param applicationName the name that the server shows for the session
  * @param timeoutSeconds replaces the driver's timeouts
  * @param severalStatements whether one message may have several statements, which MySQL rejects by default
- * @param readsOnly whether the session only reads, so that a replica can serve it
+ * @param readsOnly whether the session is read-only, so that a replica can serve it
  */
 public record ConnectionConfig(
         String url,

@@ -106,7 +106,7 @@ public interface Database {
     Optional<String> durabilityProblem(Connection connection, TableName table) throws SQLException;
 
     /**
-     * Names the triggers or rules that may change written rows, in a string that follows the table's name in a message.
+     * Lists the triggers or rules that may change written rows, in a string that follows the table's name in a message.
      */
     Optional<String> triggerProblem(Connection connection, TableName table, List<String> writes) throws SQLException;
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Validates a connector's configuration against its database. It checks the login, that the server accepts writes and
- * that a connection pooler is compatible, and then runs the connector's own checks.
+ * Validates a connector's configuration against its database. It checks the credentials, that the server accepts writes
+ * and that a connection pooler is compatible, and then runs the connector's own checks.
  */
 public final class DatabaseCheck {
     /**

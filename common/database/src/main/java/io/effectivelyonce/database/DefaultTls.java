@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a connection verifies its server although its settings say nothing of TLS. It does unless the server
- * is on this machine, because the drivers would otherwise give the password to anybody who poses as the server.
+ * Decides whether a connection without TLS settings verifies its server. It does unless the server is on this machine,
+ * because the drivers would otherwise send the password to anyone who impersonates the server.
  */
 public final class DefaultTls {
     private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?|::1|");

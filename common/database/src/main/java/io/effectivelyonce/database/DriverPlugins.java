@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Recognizes the plugins that a user adds to a JDBC driver to reach a cloud database or to log in there. Such plugins
- * read properties that the driver itself doesn't know, so validation can't find a typing error in those properties.
+ * Recognizes the plugins that a user adds to a JDBC driver to reach a cloud database or to authenticate with it. Such
+ * plugins read properties that the driver itself doesn't know, so validation can't detect a typo in those properties.
  */
 public final class DriverPlugins {
     private static final List<String> CLASS_PROPERTIES =

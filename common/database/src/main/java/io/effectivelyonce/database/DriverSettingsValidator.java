@@ -42,7 +42,7 @@ public final class DriverSettingsValidator {
                             .collect(Collectors.joining(" or "))
                     + "; this connector works with no other database");
         }
-        // An @ before the properties ends a login, as in //user:password@host.
+        // An @ before the properties ends the credentials, as in //user:password@host.
         if (url.indexOf('@') >= 0 && url.indexOf('@') < queryStart(url)) {
             return Optional.of(credentials());
         }
@@ -95,7 +95,7 @@ public final class DriverSettingsValidator {
         return end < 0 ? url.length() : end;
     }
 
-    /** Only the login's own user and password fit into the options of those names. */
+    /** Only the connection's own user and password belong in the options with those names. */
     private String credentialsIn(String property) {
         if (property.equalsIgnoreCase("user") || property.equalsIgnoreCase("password")) {
             return credentials();

@@ -2,7 +2,7 @@ package io.effectivelyonce.database;
 
 import io.effectivelyonce.database.DatabaseException.Kind;
 
-/** Why a database rejected something, independent of its error codes. */
+/** The cause of a database failure, independent of vendor-specific error codes. */
 public enum FailureCause {
     UNAVAILABLE(Kind.ENVIRONMENT),
     DEADLOCK(Kind.ENVIRONMENT),

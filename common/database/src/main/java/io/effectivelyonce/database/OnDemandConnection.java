@@ -24,7 +24,7 @@ public final class OnDemandConnection implements AutoCloseable {
         this.config = config;
     }
 
-    /** Runs the work, or throws a {@link ConnectException} that names the activity and no values. */
+    /** Runs the work, or throws a {@link ConnectException} that describes the activity and contains no values. */
     public <T> T run(String activity, Work<T> work) {
         try {
             // The server may have closed the idle connection while the CLI was doing other work.

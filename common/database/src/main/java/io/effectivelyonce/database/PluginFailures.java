@@ -12,8 +12,8 @@ public final class PluginFailures {
     private PluginFailures() {}
 
     /**
-     * Describes a failed login with its causes, among which the drivers keep a plugin's reason. A plugin may quote its
-     * properties, so the secret ones are hidden.
+     * Describes an authentication failure with its causes, among which the drivers keep a plugin's reason. A plugin may
+     * quote its properties, so the secret ones are hidden.
      */
     public static String describe(Throwable failure, Properties properties) {
         String text = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)

@@ -116,7 +116,9 @@ public abstract class PluginTable {
                 () -> creationProblem(connection));
     }
 
-    /** Returns an error if a crash would empty one of the existing tables, or a rollback wouldn't undo its writes. */
+    /**
+     * Returns an error if a crash would empty one of the existing tables, or if a rollback wouldn't undo its writes.
+     */
     public Optional<String> durabilityProblem(Connection connection) throws SQLException {
         for (TableName part : parts()) {
             Optional<String> problem =

@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Keeps names in the SQL of a message from beginning a new line or controlling a terminal. */
+/**
+ * Escapes identifiers in the SQL that a message prints, so that they cannot start a new line or send control sequences
+ * to a terminal.
+ */
 public final class PrintedSql {
     private static final Pattern QUOTED_NAME = Pattern.compile("\"(?:[^\"]++|\"\")*+\"");
 

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 
 /**
  * The connection configuration of a task, whose credentials can change while it runs. The thread that connects reports
- * a rejected login. The task thread then reads the configuration again, because only that thread may request it from
- * Connect.
+ * an authentication failure. The task thread then reads the configuration again, because only that thread may request
+ * it from Connect.
  */
 public final class RefreshableConnectionConfig implements ConnectionFactory {
     private final ConfigRefresher refresher = new ConfigRefresher();
@@ -41,7 +41,10 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
         return refresher.staleCredentialsCheck();
     }
 
-    /** Remembers a rejected login, so that the task reads its configuration again. Any thread may call this method. */
+    /**
+     * Records an authentication failure, so that the task reads its configuration again. Any thread may call this
+     * method.
+     */
     public void connectionFailed(DatabaseException error) {
         if (error.refusesLogin()) {
             refresher.refused();
@@ -49,8 +52,8 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
     }
 
     /**
-     * Reads the configuration again if a login was rejected since the last call. Only the task thread may call this
-     * method.
+     * Reads the configuration again if authentication has failed since the last call. Only the task thread may call
+     * this method.
      */
     public void refreshIfRefused(Supplier<ConnectionConfig> configuration) {
         refresher.refreshIfRefused(() -> current = configuration.get());

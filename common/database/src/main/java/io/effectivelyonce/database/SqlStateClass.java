@@ -3,8 +3,8 @@ package io.effectivelyonce.database;
 import java.util.Map;
 
 /**
- * Names the class of a SQLSTATE (its first two characters), for messages about errors that have no description of their
- * own.
+ * Describes the class of a SQLSTATE (its first two characters), for messages about errors that have no description of
+ * their own.
  */
 public final class SqlStateClass {
     private static final Map<String, String> NAMES = Map.ofEntries(

@@ -3,7 +3,7 @@ package io.effectivelyonce.database;
 import java.util.Map;
 import java.util.Optional;
 
-/** Chooses the advice that an operator gets for a database failure, by the error's code. */
+/** Chooses the advice to show an operator for a database failure, based on the error code. */
 public final class SqlStateHints {
     private static final String CORRECT = "correct it in the database or in the configuration";
 

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks MySQL or MariaDB about its settings, its tables and the user's privileges. */
+/** Queries MySQL or MariaDB for its settings, its tables and the user's privileges. */
 public final class MySqlCatalog {
     private static final Logger LOG = LoggerFactory.getLogger(MySqlDatabase.class);
 

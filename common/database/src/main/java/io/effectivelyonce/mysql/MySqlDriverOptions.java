@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides for each option of the MariaDB and MySQL drivers whether it is handed on, ignored or rejected. An option that
- * isn't listed here is rejected, unless a plugin of the driver, such as a socket factory, may read it. The drivers
+ * Decides for each option of the MariaDB and MySQL drivers whether it is passed through, ignored or rejected. An option
+ * that isn't listed here is rejected, unless a plugin of the driver, such as a socket factory, may read it. The drivers
  * ignore unknown options, so a misspelt TLS option would silently weaken the connection.
  */
 final class MySqlDriverOptions {

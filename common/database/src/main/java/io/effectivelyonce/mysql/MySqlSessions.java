@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gives every MySQL session the same modes, isolation level and timeouts, whatever the server's defaults are. */
+/** Sets the same modes, isolation level and timeouts on every MySQL session, regardless of the server's defaults. */
 public final class MySqlSessions {
     /** How long a statement of a new session waits for a lock. */
     public static final Duration LOCK_WAIT = Duration.ofSeconds(10);

@@ -50,7 +50,7 @@ public final class MySqlTableDescription {
             return extra.contains("auto_increment");
         }
 
-        /** Returns whether an INSERT fails unless it gives this column a value. */
+        /** Returns whether an INSERT fails unless it supplies a value for this column. */
         public boolean isRequired() {
             return notNull && defaultValue.isEmpty() && !isGenerated() && !isAutoIncrement();
         }

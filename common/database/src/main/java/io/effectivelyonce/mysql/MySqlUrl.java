@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * The parts of a JDBC URL for MySQL or MariaDB.
  *
  * @param forMariaDb whether the URL is written for MariaDB's driver, in which some options have another meaning
- * @param hosts the host names, each with its port if the URL gives one
+ * @param hosts the host names, each with its port if the URL specifies one
  */
 record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<String, String> options) {
     /**

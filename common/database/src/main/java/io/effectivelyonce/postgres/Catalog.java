@@ -59,8 +59,8 @@ public final class Catalog {
     }
 
     /**
-     * Returns the quoted name of the role whose privileges apply, which may differ from the login after {@code SET
-     * role}.
+     * Returns the quoted name of the role whose privileges apply, which may differ from the session user after
+     * {@code SET role}.
      */
     public static String currentRole(Connection connection) throws SQLException {
         return Sql.text(connection, "SELECT quote_ident(current_user)").orElseThrow();

@@ -19,8 +19,8 @@ import org.postgresql.PGProperty;
 /**
  * Opens connections with PostgreSQL's driver. It sets the driver's default properties and rejects unsafe ones.
  *
- * <p>A <i>plugin</i> is here code that the user adds to the driver to reach a cloud database or to log in there: a
- * socket factory, an authentication plugin or the AWS JDBC wrapper. It is not a plugin of Connect.
+ * <p>Here, a <i>plugin</i> is not a Connect plugin, but code that the user adds to the driver to reach a cloud database
+ * or to authenticate with it: a socket factory, an authentication plugin or the AWS JDBC wrapper.
  */
 public final class PostgresDriver {
     /** A property of the driver that is rejected unless it has the {@code only} value. */
@@ -101,7 +101,7 @@ public final class PostgresDriver {
 
     /**
      * Returns the properties that a URL sets, on top of the defaults. The result is null if the URL can't be parsed.
-     * For a URL that names a {@code service}, it has only that property, which is among the rejected ones.
+     * For a URL that specifies a {@code service}, it has only that property, which is among the rejected ones.
      */
     static Properties parse(String url, Properties defaults) {
         if (SERVICE.matcher(url).find()) {
@@ -168,7 +168,7 @@ public final class PostgresDriver {
                     : new Driver().connect(config.url(), properties);
         } catch (SQLException e) {
             if (PostgresErrorFields.message(PostgresErrorFields.deepest(e)).isPresent()) {
-                throw e; // the server itself has rejected the login
+                throw e; // the server itself has rejected the credentials
             }
             String state = PostgresErrorFields.of(e).state();
             // For an unexpected error, the driver's own message only asks for a bug report.

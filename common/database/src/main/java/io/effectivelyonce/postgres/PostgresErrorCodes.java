@@ -33,7 +33,7 @@ public final class PostgresErrorCodes {
                 failure -> Set.of("GetNewTransactionId", "GetNewMultiXactId").contains(failure.routine()));
         // the queue of NOTIFY is full
         static final Clue NOTIFY_QUEUE = new Clue(failure -> failure.routine().equals("PreCommit_Notify"));
-        // the driver or a pooler rejects the login
+        // the driver or a pooler rejects the credentials
         static final Clue LOGIN_REFUSED = new Clue(PostgresErrorFields::loginRefused);
         // with the name of a constraint
         static final Clue CONSTRAINT = new Clue(failure -> failure.constraint().isPresent());
@@ -65,7 +65,7 @@ public final class PostgresErrorCodes {
     }
 
     /**
-     * Gives the cause of the errors that have one of these SQLSTATEs and meet a further condition.
+     * Defines the cause of the errors that have one of these SQLSTATEs and meet a further condition.
      *
      * @param states SQLSTATEs or their classes; an empty list matches every SQLSTATE
      */

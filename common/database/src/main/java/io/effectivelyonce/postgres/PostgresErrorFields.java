@@ -11,7 +11,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
- * The parts of a server's error that can't contain a value of a row.
+ * The parts of a server's error that can't contain row data.
  *
  * @param state the SQLSTATE; empty if there is none
  * @param routine the function in the server's code that raised the error; empty if unknown
@@ -25,8 +25,8 @@ import org.postgresql.util.ServerErrorMessage;
  * @param insidePlPgSql whether the error arose while a PL/pgSQL function ran
  * @param parameter the number of the parameter whose value could not be read
  * @param type the type that the value doesn't fit
- * @param loginRefused whether the driver or a pooler rejected the login with a SQLSTATE that usually means a broken
- *     connection
+ * @param loginRefused whether the driver or a pooler rejected the credentials with a SQLSTATE that usually means a
+ *     broken connection
  */
 record PostgresErrorFields(
         String state,
@@ -70,7 +70,7 @@ record PostgresErrorFields(
     private static final Pattern NUMERIC = Pattern.compile("precision (\\d+), scale (-?\\d+)");
 
     /**
-     * Matches PgBouncer's messages for a rejected login, whose SQLSTATE 08P01 it also uses while the server is
+     * Matches PgBouncer's messages for an authentication failure, whose SQLSTATE 08P01 it also uses while the server is
      * unreachable.
      */
     private static final Pattern LOGIN = Pattern.compile(

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Chooses the advice that an operator gets for an error of PostgreSQL, by its SQLSTATE. */
+/** Chooses the advice to show an operator for a PostgreSQL error, based on its SQLSTATE. */
 final class PostgresHints {
     private static final String LOCKS = "find the session that holds the lock (pg_locks, pg_stat_activity)";
     private static final String LOG = "check the server's log";

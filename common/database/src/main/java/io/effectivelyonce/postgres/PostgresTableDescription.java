@@ -67,7 +67,7 @@ public final class PostgresTableDescription {
             return defaultValue.isEmpty() ? domainDefault : defaultValue;
         }
 
-        /** Returns whether an INSERT fails unless it gives this column a value. */
+        /** Returns whether an INSERT fails unless it supplies a value for this column. */
         public boolean isRequired() {
             return (notNull || domainNotNull) && effectiveDefault().isEmpty();
         }

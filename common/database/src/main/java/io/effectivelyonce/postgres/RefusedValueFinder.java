@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the parameter or column whose value has caused an error of PostgreSQL. */
+/** Finds the parameter or column whose value caused a PostgreSQL error. */
 final class RefusedValueFinder {
     /** Maps the type names in the server's messages to the names in the catalog, where they differ. */
     private static final Map<String, String> CATALOG_NAMES = Map.ofEntries(

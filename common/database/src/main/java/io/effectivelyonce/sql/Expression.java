@@ -31,7 +31,7 @@ public record Expression(List<Token> tokens) {
         return tokens.size();
     }
 
-    /** Returns whether the token at this index is one of the words. An index out of range gives false. */
+    /** Returns whether the token at this index is one of the words. Returns false if the index is out of range. */
     public boolean has(int index, String... words) {
         return index >= 0 && index < size() && tokens.get(index).is(words);
     }

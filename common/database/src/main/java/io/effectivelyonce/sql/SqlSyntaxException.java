@@ -1,6 +1,6 @@
 package io.effectivelyonce.sql;
 
-/** Thrown if configured SQL can't be parsed. The message names the position of the problem. */
+/** Thrown if configured SQL can't be parsed. The message includes the position of the problem. */
 public final class SqlSyntaxException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.delivery;
 
-/** What follows from an attempt. */
+/** The classification of an attempt's result, which determines what happens to the record next. */
 public enum AttemptOutcome {
     /** Processed or accepted, in this attempt or an earlier one. */
     DELIVERED,
@@ -41,7 +41,7 @@ public enum AttemptOutcome {
      * announces an outage.
      */
     PAGE,
-    /** The status says success, but the body reports a failure whose meaning no rule gives. The task fails. */
+    /** The status indicates success, but the body reports a failure that no rule classifies. The task fails. */
     CONTRADICTED,
     /** An outage that may affect only some records, and is never their fault, as when a server refuses to relay. */
     BLOCKED,

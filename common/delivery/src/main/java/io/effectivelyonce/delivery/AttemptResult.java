@@ -11,12 +11,12 @@ import java.util.Optional;
  *
  * @param mayBeDone whether the request may have been processed although it has failed
  * @param cause the status of the response, or a word if there was none; the label of the metric
- * @param message what happened, for logs; contains nothing of the record, the headers or the response body
+ * @param message what happened, for logs; contains no data from the record, the headers or the response body
  * @param pause the pause that the endpoint requests
- * @param excerpt what the user wants kept of the response; never logged
+ * @param excerpt the part of the response that the user has chosen to keep; never logged
  * @param keyConflict whether the response may mean that the idempotency key was used with another body
  * @param atOnce whether the next attempt needs no pause, and this one doesn't count as a failure
- * @param waitCause why records wait, if the cause would say something else
+ * @param waitCause why records are waiting, if that differs from what the cause implies
  * @param origin the server that has caused a failure, and its response code
  */
 public record AttemptResult(
@@ -85,7 +85,7 @@ public record AttemptResult(
                 outcome, mayBeDone, cause, message, pause, excerpt, keyConflict, atOnce, Optional.of(why), origin);
     }
 
-    /** Names the server and its response code, if the cause is not the service's status. */
+    /** Identifies the server and its response code, if the cause is not the service's status. */
     public AttemptResult from(WaitOrigin.Server server, int code) {
         WaitOrigin named = new WaitOrigin(server, Integer.toString(code));
         return new AttemptResult(

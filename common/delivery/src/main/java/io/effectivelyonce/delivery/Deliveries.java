@@ -27,15 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the requests of records. {@link DeliveryState} has the states of a record and all its transitions, and the
- * methods here are in the order of those states, after those that the delivery thread calls.
+ * Sends the request for each record, and drives the record through its states. {@link DeliveryState} defines the states
+ * and all transitions. The methods that the delivery thread calls come first in this class, and the others follow in
+ * the order of the states.
  *
  * <p>A record's <em>turn</em> begins when it is taken from the queue, and always ends in one of the three
  * {@code endTurn} methods, which take it out of {@link #unfinished}. No step calls an earlier one: a requeued record
  * waits until {@link #proceed} takes it again. A delivery is <em>active</em> until its partition is revoked.
  *
- * <p>The {@link Delivery} takes over the store's doubt in {@link #onGiven}, and gets a new one in {@link #onFailure}.
- * The doubt lasts until {@link #decideUnknown} resolves it, or a later claim shows it resolved.
+ * <p>A request is <em>in doubt</em> if the endpoint may have processed it. The {@link Delivery} adopts that status from
+ * the store in {@link #onGiven}, and can also acquire it in {@link #onFailure}. The request stays in doubt until
+ * {@link #decideUnknown} resolves it, or a later claim shows that it has been resolved.
  *
  * <p>If the process dies, the partition's next task reads the record again. After {@code CLAIMING}, the store shows
  * that the request may have been sent; after {@code STORING}, it shows the result. With a {@link LateClaimStore},
@@ -513,10 +515,10 @@ final class Deliveries<R extends Request> {
      * Stores a result other than {@code sent}. A request in doubt is stored as unknown, whatever {@code status} says.
      */
     private void storeFailure(Delivery<R> delivery, RequestStatus status, Runnable endTurn) {
-        // Each claim raises the event's attempt number, which other tasks take for a new request in doubt. So a claim
-        // that has only found an earlier request in doubt, and has sent nothing, takes its number back. Otherwise two
-        // tasks that ask sender.reconcile about one event would keep restarting each other's wait before a "no" is
-        // trusted.
+        // Each claim increments the event's attempt number, which other tasks interpret as a new request in doubt. A
+        // claim that has only found an earlier request in doubt, and has sent nothing, therefore reverts its increment.
+        // Otherwise two tasks that call sender.reconcile for the same event would keep restarting each other's wait
+        // before a "no" is trusted.
         if (delivery.takeBackNumberIfOnlyFoundDoubt()) {
             // The delivery has lowered its copy of the number. notSent() makes the store lower its own with the result.
             unfinished.put(delivery, unfinished.get(delivery).notSent());

@@ -14,12 +14,12 @@ import java.util.Set;
 /**
  * A record whose request is being sent, with the results of its attempts so far.
  *
- * <p>The table is the optional delivery table, in which all tasks claim events (see {@code RequestStore}). An attempt
- * either sends the request, or only asks the endpoint's {@code reconcile.url} what became of an earlier one.
+ * <p>All tasks claim events in the optional delivery table (see {@code RequestStore}). An attempt either sends the
+ * request, or only queries the endpoint's {@code reconcile.url} for the result of an earlier request.
  *
- * <p>The row has an attempt number, of which {@link #attemptNumber} is this task's copy. A claim raises the number by
- * one. An attempt that finds a doubt and sends nothing takes its number back. Without a table the number is always 0.
- * For example:
+ * <p>The event's row stores an attempt number, and {@link #attemptNumber} is this task's copy of it. Each claim
+ * increments the number. An attempt that finds an earlier request in doubt and sends nothing reverts its increment.
+ * Without a table the number is always 0. For example:
  *
  * <pre>
  * what happens                      call                            row  copy  effect
@@ -50,7 +50,7 @@ public final class Delivery<R extends Request> {
         NEW_CREDENTIALS,
         /** If the server had closed an idle connection, the next attempt succeeds. */
         LOST_CONNECTION,
-        /** The stored body of an attempt in doubt was sent in place of the body that the record gives now. */
+        /** The stored body of an attempt in doubt was sent in place of the body that the record produces now. */
         OTHER_BODY
     }
 

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides which record is sent next. Records with the same key are sent one after the other, each after the outcome of
- * the previous one. So a record that has to be sent again holds up only records with the same key. Used only by the
- * delivery thread.
+ * Decides which record is sent next. Records with the same key are sent sequentially, each after the previous one has
+ * an outcome. A record that must be retried therefore delays only records with the same key. Used only by the delivery
+ * thread.
  *
  * <p>A record waits in {@link #waitingByKey} until it is the first of its key, and then in {@link #ready}. It may move
  * on to {@link #lookedUp}, when the caller wants to look it up in the delivery table ahead of its turn. A record that

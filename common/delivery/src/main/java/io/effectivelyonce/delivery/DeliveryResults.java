@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Hands outcomes on to the task in batches. Used only by the delivery thread. */
+/** Passes outcomes to the task in batches. Used only by the delivery thread. */
 final class DeliveryResults<R extends Request> {
 
     private final ResultQueue<R> queue;
@@ -22,7 +22,7 @@ final class DeliveryResults<R extends Request> {
     private List<WriteResult<R>> outcomes = new ArrayList<>();
     private boolean failed;
 
-    /** The assignments with a record at which the task stops, unless the assignment ends first. */
+    /** The assignments with a record that fails the task, unless the assignment ends first. */
     private final Set<PartitionAssignment> stoppingAssignments = new HashSet<>();
 
     DeliveryResults(ResultQueue<R> queue, ErrorTolerance tolerance) {
@@ -49,7 +49,7 @@ final class DeliveryResults<R extends Request> {
         queue.fail(why);
     }
 
-    /** Whether the task stops, so that nothing more may be sent. */
+    /** Whether the task is about to fail, so that nothing more may be sent. */
     boolean stopped() {
         stoppingAssignments.removeIf(assignment -> !assignment.isActive());
         return failed || !stoppingAssignments.isEmpty();

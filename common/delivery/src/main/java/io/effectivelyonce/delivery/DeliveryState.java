@@ -1,9 +1,9 @@
 package io.effectivelyonce.delivery;
 
 /**
- * Where a record stands on its way through {@link Deliveries}. {@link #mayBecome} has all transitions, and
- * {@link Delivery#moveTo} throws at any other. The comment of each state names the methods of {@code Deliveries} that
- * enter it, and that act when its wait is over.
+ * The state of a record in {@link Deliveries}. {@link #mayBecome} defines all transitions, and {@link Delivery#moveTo}
+ * throws on any other. Each state's comment lists the methods of {@code Deliveries} that enter the state, and those
+ * that act when its wait is over.
  */
 enum DeliveryState {
     /**
@@ -35,7 +35,8 @@ enum DeliveryState {
             // A duplicate that is found during a pause needs no turn.
             case QUEUED -> next == PREPARING || next == FINISHED;
             case PREPARING -> next == CLAIMING || endsTurn;
-            // Only a claim that wasn't granted, or that rejects its record as too old, ends without a stored result.
+            // Only a claim that wasn't granted, or that rejects its record as outside the deduplication window, ends
+            // without a stored result.
             case CLAIMING -> next == CLAIMED || next == STORING || endsTurn;
             case CLAIMED -> next == IN_FLIGHT || next == STORING;
             // So one claim never leads to two requests.

@@ -144,7 +144,10 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
                         results::fail);
     }
 
-    /** A stopped task doesn't wait out a long outage or a refused login, because its retries could lock the account. */
+    /**
+     * A stopped task doesn't wait out a long outage or an authentication failure, because its retries could lock the
+     * account.
+     */
     private void awaitResultsWhileWritable() {
         long deadline = scheduler().nanoTime() + maxAttempt.toNanos();
         boolean finished = false;

@@ -6,14 +6,15 @@ import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.delivery.table.RequestStore;
 
 /**
- * Looks up waiting records in the request store while no request may be sent. A failing record holds the committed
- * offset back, so after a restart the task reads all records behind it again. Those that were sent need no endpoint,
- * and would otherwise fill the task and keep it from reading the new ones. Used only by the delivery thread.
+ * Finds duplicates among the queued records while sending is paused, by looking them up in the request store. A failing
+ * record holds back the committed offset, so after a restart the task rereads every later record. Records that were
+ * already sent don't need the endpoint, and would otherwise fill the task's buffer and keep it from reading new ones.
+ * Used only by the delivery thread.
  */
 final class DuplicateFinder<R extends Request> {
     private static final int BATCH_SIZE = 500;
 
-    /** Gives a duplicate its outcome. The queue no longer offers the record. */
+    /** Sets the outcome of a duplicate. The queue no longer offers the record. */
     interface Listener<R extends Request> {
         void found(Delivery<R> duplicate, DeliveryAttempt attempt, ClaimResponse.Sent sent);
     }

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when all requests wait: if the endpoint is too busy or requests a pause, or after several records in a row
- * have failed. In the last two cases single requests are then sent until one succeeds. Used only by the delivery
- * thread; all times are on the clock of {@link System#nanoTime()}.
+ * Decides when to pause all requests: if the endpoint is overloaded, if it requests a pause, or after several
+ * consecutive records have failed. In the last two cases, requests are then sent one at a time until one succeeds. Used
+ * only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
  */
 final class EndpointHealth {
     private static final Logger LOG = LoggerFactory.getLogger(EndpointHealth.class);

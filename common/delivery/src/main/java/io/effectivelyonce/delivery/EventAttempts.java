@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Creates the attempts with which a task claims events (see {@code RequestStore}), and turns the table's answers into
+ * Creates the attempts with which a task claims events (see {@code RequestStore}), and turns the table's responses into
  * errors and warnings. Used only by the delivery thread.
  */
 final class EventAttempts {
@@ -52,7 +52,7 @@ final class EventAttempts {
     }
 
     /**
-     * Returns the delivery's record. For a dead letter whose timestamp may be the queue's instead of the event's, it
+     * Returns the delivery's record. For a dead letter whose timestamp may be the DLQ's instead of the event's, it
      * returns a {@link RestampedRecord}, whose age is unknown.
      */
     private SinkRecord recordOf(Delivery<?> delivery) {
@@ -61,16 +61,17 @@ final class EventAttempts {
     }
 
     /**
-     * Returns the error with which the record is rejected or fails the task, if the answer calls for one.
+     * Returns the error with which the record is rejected or fails the task, if the response calls for one.
      *
      * <ul>
-     *   <li>{@code Given}: the request may be sent. If the record is too old all the same, that is reported.
-     *   <li>{@code TooOld}: the record is too old and has no row, so {@code behavior.on.too.old} decides.
+     *   <li>{@code Given}: the request may be sent. If the record is nevertheless outside the deduplication window,
+     *       that is reported.
+     *   <li>{@code TooOld}: the record is outside the window and has no row, so {@code behavior.on.too.old} decides.
      *   <li>{@code Sent}: the record is a duplicate, unless it belongs to another topic of the same name.
      *   <li>{@code Rejected}: an earlier request was rejected, which is an error.
      *   <li>{@code Unwritable}: the table can't store the event, which is an error.
      *   <li>{@code Refused}: the connector's options don't fit the stored ones, which fails the task.
-     *   <li>{@code Taken}: another task has claimed the event, which is no error.
+     *   <li>{@code Taken}: another task has claimed the event, which is not an error.
      * </ul>
      */
     Optional<RecordException> errorFor(Delivery<?> delivery, DeliveryAttempt attempt, ClaimResponse answer) {
@@ -98,7 +99,10 @@ final class EventAttempts {
                 : Optional.empty();
     }
 
-    /** Reports a record that is too old, once for each delivery, and returns the error that the behavior calls for. */
+    /**
+     * Reports a record that is outside the deduplication window, once for each delivery, and returns the error that the
+     * behavior calls for.
+     */
     private Optional<RecordException> reportTooOld(Delivery<?> delivery, ClaimResponse.TooOld found) {
         if (found.behavior() == TooOldBehavior.FAIL && recordOf(delivery) instanceof RestampedRecord restamped) {
             return Optional.of(restamped.timestampError(TooOldBehavior.OPTION));
@@ -113,7 +117,7 @@ final class EventAttempts {
     /**
      * Returns an error if the row that says {@code sent} is that of another record with this offset, from another topic
      * of the same name. Only a record that is newer than the stored timestamp proves that, because the stored one may
-     * be that of a dead letter, which the broker has stamped anew. Any other sign only gives a warning.
+     * be that of a dead letter, which the broker has restamped. Any other sign only causes a warning.
      *
      * @param time the record's timestamp
      */

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The records that have failed and have no outcome yet. Names them in the log, and ends an outage that lasts too long.
- * Used only by the delivery thread.
+ * Tracks the records that have failed and have no outcome yet. It logs them, and fails the task if an outage outlasts
+ * the retry timeout. Used only by the delivery thread.
  */
 final class FailingRecords<R extends Request> {
     private static final Logger LOG = LoggerFactory.getLogger(FailingRecords.class);

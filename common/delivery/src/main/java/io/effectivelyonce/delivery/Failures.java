@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The failed attempts of one record, and which of them count against the record instead of the endpoint.
+ * Tracks the failed attempts of one record, and decides which of them are attributed to the record instead of the
+ * endpoint.
  *
  * <ul>
  *   <li>A <em>failure</em> is any attempt without success. {@link #countAttempt} counts it towards

@@ -5,9 +5,9 @@ import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 
 /**
- * Decides how many requests are recorded and sent at once. A request is first being claimed, while the delivery table
- * records it; then claimed, while it waits to be sent; and then in flight. Used only by the delivery thread; all times
- * are on the clock of {@link System#nanoTime()}.
+ * Limits how many requests are recorded and sent concurrently. A request passes through three stages: being claimed
+ * (the delivery table is recording it), claimed (waiting to be sent) and in flight. Used only by the delivery thread;
+ * all times are on the clock of {@link System#nanoTime()}.
  */
 final class RequestLimits {
     /**

@@ -2,7 +2,7 @@ package io.effectivelyonce.delivery;
 
 import java.util.OptionalDouble;
 
-/** Spaces requests so that no more are sent in a second than configured. Used only by the delivery thread. */
+/** Spaces out requests to enforce the configured limit per second. Used only by the delivery thread. */
 final class RequestRate {
     private final long interval;
     private long next;

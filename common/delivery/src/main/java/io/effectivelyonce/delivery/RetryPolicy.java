@@ -12,7 +12,8 @@ import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides whether and when a record is sent again, or gets a rejection, which is the exception for its dead letter.
+ * Decides whether and when a record is retried, or creates its rejection, which is the exception attached to its dead
+ * letter.
  *
  * <p>A record is rejected at once for the outcome INVALID, and otherwise when one of three counts in its
  * {@link Failures} reaches a limit:
@@ -26,8 +27,8 @@ import java.util.random.RandomGenerator;
  *       the record may have caused, unless the endpoint requests a pause.
  * </ul>
  *
- * <p>Refusals and errors don't count while an outage explains them. No method changes anything. All times are on the
- * clock of {@link System#nanoTime()}.
+ * <p>Refusals and errors don't count while an outage explains them. The methods have no side effects. All times are on
+ * the clock of {@link System#nanoTime()}.
  */
 final class RetryPolicy {
 
@@ -104,8 +105,9 @@ final class RetryPolicy {
     }
 
     /**
-     * Whether another attempt has no second effect: none is in doubt, the method is idempotent (RFC 9110, 9.2.2), or
-     * the endpoint still remembers the key. The last hundredth of the window is left for the request to arrive.
+     * Whether another attempt causes no duplicate side effect: none is in doubt, the method is idempotent (RFC 9110,
+     * 9.2.2), or the endpoint still remembers the key. The last hundredth of the window is left for the request to
+     * arrive.
      */
     boolean isHarmlessToSend(Delivery<?> delivery, long now) {
         return delivery.doubt().isEmpty()

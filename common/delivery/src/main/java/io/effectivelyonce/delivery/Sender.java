@@ -3,7 +3,7 @@ package io.effectivelyonce.delivery;
 import io.effectivelyonce.delivery.table.Request;
 import java.util.function.Consumer;
 
-/** Makes the attempts of {@link Deliveries}. Used only by the delivery thread, on which the callbacks also run. */
+/** Performs the attempts for {@link Deliveries}. Used only by the delivery thread, on which the callbacks also run. */
 public interface Sender<R extends Request> {
 
     /** Gets ready for an attempt, and calls one of the callbacks; immediately if there is nothing to do. */

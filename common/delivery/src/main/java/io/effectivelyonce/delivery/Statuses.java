@@ -2,7 +2,7 @@ package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.core.metrics.WaitCause;
 
-/** Says what the {@linkplain AttemptResult#cause() cause} of a failed attempt means in the endpoint's protocol. */
+/** Interprets the {@linkplain AttemptResult#cause() cause} of a failed attempt according to the endpoint's protocol. */
 public interface Statuses {
     /** Returns why records wait after a failure with this cause. */
     WaitCause waitCause(String cause);

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts and logs requests with an unknown outcome and without a valid idempotency key. The configuration decides what
- * to do with them.
+ * Counts and logs requests that are in doubt and have no valid idempotency key. The configuration determines how they
+ * are handled.
  */
 final class UnknownRequests {
     private static final Logger LOG = LoggerFactory.getLogger(UnknownRequests.class);

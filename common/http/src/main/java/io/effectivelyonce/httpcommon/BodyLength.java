@@ -10,8 +10,8 @@ import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.HttpMessage;
 
 /**
- * Finds where the body of a response ends. A length may be repeated, as some proxies do, and codings other than chunked
- * are ignored.
+ * Determines where a response body ends. A repeated length, which some proxies send, is accepted, and transfer codings
+ * other than chunked are ignored.
  */
 final class BodyLength {
     static final long UNTIL_CLOSED = ContentLengthStrategy.UNDEFINED;

@@ -7,7 +7,8 @@ import java.util.concurrent.Flow;
 import org.apache.hc.core5.http.nio.DataStreamChannel;
 
 /**
- * Writes a body as fast as the connection takes it. The body must be in memory, so that its publisher answers at once.
+ * Writes a body as fast as the connection accepts it. The body must be in memory, so that its publisher responds
+ * immediately.
  */
 final class BodyWriter implements Flow.Subscriber<ByteBuffer> {
     private long remaining;

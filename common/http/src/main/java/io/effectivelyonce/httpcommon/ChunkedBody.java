@@ -10,8 +10,8 @@ import org.apache.hc.core5.http.impl.nio.ChunkDecoder;
 import org.apache.hc.core5.http.nio.SessionInputBuffer;
 
 /**
- * Reads a chunked body, and treats the connection as ended where a limit is exceeded. Within the trailers, which nobody
- * reads, the body is then complete. Before them it has broken off.
+ * Reads a chunked body, and treats the connection as closed if a limit is exceeded. If that happens in the trailers,
+ * which are never used, the body is complete. If it happens earlier, the body is truncated.
  */
 final class ChunkedBody extends ChunkDecoder {
     /** The library keeps all trailers, and can limit only their number. More of them only cost a new connection. */

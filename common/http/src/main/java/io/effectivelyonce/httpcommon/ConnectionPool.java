@@ -26,9 +26,9 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * The connections of a sender. They are made by HttpCore, the transport of Apache HttpClient 5, which neither retries
- * nor follows redirects. HttpClient itself isn't used, because it writes addresses and headers with their secrets to
- * the log of a worker at level DEBUG.
+ * Pools the connections of a sender. They are provided by HttpCore, the transport of Apache HttpClient 5, which neither
+ * retries nor follows redirects. HttpClient itself isn't used, because it writes addresses and headers with their
+ * secrets to the worker's log at DEBUG level.
  */
 final class ConnectionPool {
     private static final Timeout MAX_IDLE = Timeout.ofSeconds(30);
@@ -94,7 +94,7 @@ final class ConnectionPool {
         return requester;
     }
 
-    /** Gives an exchange a connection. Blocks while a host name is resolved. */
+    /** Assigns a connection to an exchange. Blocks while a host name is resolved. */
     @SuppressWarnings("FutureReturnValueIgnored") // the exchange gets the result
     void connect(Route route, Exchange exchange) {
         HttpAsyncRequester used = requester();

@@ -31,10 +31,11 @@ import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
 /**
- * One request and its response. Once it has ended it is never begun, so {@link #wasSent} is certain from then on.
+ * One request and its response. The request is never started after the exchange has ended, so {@link #wasSent} is final
+ * from then on.
  *
- * <p>The pool calls {@link #connected}. The callbacks of the library's I/O thread then move the request and the
- * response on independently, because a server may respond before it has read the request:
+ * <p>The pool calls {@link #connected}. The callbacks of the library's I/O thread then advance the request and the
+ * response independently, because a server may respond before it has read the request:
  *
  * <pre>
  * request   NOT_BEGUN --beginRequest---> WRITING --finishRequest---> WRITTEN

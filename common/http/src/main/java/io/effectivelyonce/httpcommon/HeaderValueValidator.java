@@ -6,8 +6,8 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 
 /**
- * Accepts tokens that can be sent in a header. For any other the HTTP client would quote the secret in its error
- * message.
+ * Accepts only tokens that are valid in a header. For an invalid token, the HTTP client would quote the secret in its
+ * error message.
  */
 public final class HeaderValueValidator implements ConfigDef.Validator {
     private static final Pattern SENDABLE = Pattern.compile("[!-~]*");

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The settings that all requests of a connector share: TLS, the proxy, and headers with credentials. Files are read
- * again when they change, and the configuration when the server has rejected the credentials or the certificate. Any
+ * The settings that all requests of a connector share: TLS, the proxy, and headers with credentials. Files are reloaded
+ * when they change. The configuration is reloaded when the server has rejected the credentials or the certificate. Any
  * thread may use an instance. It has no {@code toString}, because the settings contain secrets.
  */
 public final class HttpClientConfig {
@@ -44,10 +44,10 @@ public final class HttpClientConfig {
     private boolean usable = true;
 
     /**
-     * Reads the files that the settings name.
+     * Reads the files that the settings refer to.
      *
      * @param customHeaders headers for every request, by name; headers with credentials take precedence
-     * @throws InvalidOptionException if an option can't be used; it names the option
+     * @throws InvalidOptionException if an option can't be used; the message identifies the option
      */
     public HttpClientConfig(HttpSettings settings, Map<String, String> customHeaders) {
         this.customHeaders = Map.copyOf(customHeaders);

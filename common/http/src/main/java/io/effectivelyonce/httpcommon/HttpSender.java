@@ -22,8 +22,8 @@ import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.MalformedChunkCodingException;
 
 /**
- * Sends requests over HTTP/1.1, any number at a time, and each at most once. Every request ends with a result, even
- * without a response. If nothing of it was written, the result says so, even after a timeout.
+ * Sends requests over HTTP/1.1, with any number in flight, and each at most once. Every request ends with a result,
+ * even without a response. If no part of the request was written, the result reports that, even after a timeout.
  */
 public final class HttpSender implements AsyncSender {
     /** The threads that ask for connections, so that a caller never waits for a name server. */

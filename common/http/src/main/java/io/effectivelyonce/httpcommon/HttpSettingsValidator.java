@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Checks the rules between the options for TLS and a proxy, and reads the certificates and keys that these options
- * name.
+ * refer to.
  */
 public final class HttpSettingsValidator {
     private static final List<HttpSetting> ONLY_FOR_TLS = List.of(

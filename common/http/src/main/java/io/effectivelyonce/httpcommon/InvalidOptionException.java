@@ -4,7 +4,8 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * An option that can't be used, such as the file of a key. The message contains neither file contents nor passwords.
+ * Thrown if an option can't be used, for example because of a problem with its key file. The message contains neither
+ * file contents nor passwords.
  */
 public final class InvalidOptionException extends ConfigException {
     private static final long serialVersionUID = 1L;

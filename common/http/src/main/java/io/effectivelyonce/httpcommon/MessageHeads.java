@@ -43,9 +43,9 @@ import org.apache.hc.core5.reactor.ProtocolIOSession;
 import org.apache.hc.core5.util.CharArrayBuffer;
 
 /**
- * Writes the heads of one connection's requests and reads those of its responses. A head is the first line with the
- * headers. It reads more than HTTP allows, because a request whose status is lost has an unknown outcome or is repeated
- * for ever. Used only by the library's thread.
+ * Writes the request heads and parses the response heads of one connection. A message head is the start line plus the
+ * headers. The parser is more lenient than HTTP requires, because a request whose response status is lost is left in
+ * doubt or retried forever. Used only by the library's thread.
  */
 final class MessageHeads {
     private static final int MAX_HEAD_BYTES = 384 * 1024;

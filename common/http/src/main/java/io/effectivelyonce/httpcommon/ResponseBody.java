@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Collects the body of one response. Besides its own limit, the large bodies that a plugin is reading have a limit in
- * common, because all requests in flight can get an oversized response at once. This class is thread-safe.
+ * Collects the body of one response. In addition to the limit per body, all large bodies that a plugin is reading share
+ * a combined limit, because every request in flight can receive an oversized response at once. This class is
+ * thread-safe.
  */
 final class ResponseBody {
     /** This much of each body doesn't count, so that oversized responses don't make ordinary ones fail. */

@@ -14,7 +14,7 @@ import org.apache.hc.core5.http.URIScheme;
 import org.apache.hc.core5.net.URIAuthority;
 import org.apache.hc.core5.util.TextUtils;
 
-/** The way to a server: direct, through a proxy, or for https through a proxy's tunnel. */
+/** The route to a server: direct, through a proxy, or for https through a proxy's tunnel. */
 record Route(HttpHost server, Optional<InetSocketAddress> proxy) {
     private static final String PROXY_AUTHORIZATION = "Proxy-Authorization";
 

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses and resumes partitions, with a call to the consumer only if something changes.
+ * Pauses and resumes partitions, calling the consumer only when a partition's state changes.
  *
  * <p>A new partition always gets a call, because its state is unknown: Connect assigns it unpaused, unless this task
  * had paused it before and got it back in the same rebalance. In that case the partition is still paused, and would

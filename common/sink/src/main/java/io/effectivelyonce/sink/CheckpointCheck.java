@@ -7,11 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads ahead to the end of a checkpoint before a record that is too new for its offset fails the task. In another
- * topic of the same name, the records after a new event are new too. If the last record at or below the checkpoint's
- * offset is old, the topic is the one that the sink has read, and the sink had merely never seen the newer record.
+ * Reads ahead to the end of a checkpoint to confirm that a topic was replaced, before a record that is too new for its
+ * offset fails the task. In a different topic with the same name, the records after a new event are new too. If the
+ * last record at or below the checkpoint's offset is old, the topic is unchanged, and the sink had simply never seen
+ * the newer record.
  *
- * <p>The check only looks at the records. The task commits none of them, and reads them again afterwards, so a task
+ * <p>The check only inspects the records. The task commits none of them, and reads them again afterwards, so a task
  * that dies meanwhile has changed nothing. Only the task thread uses this class.
  */
 final class CheckpointCheck {

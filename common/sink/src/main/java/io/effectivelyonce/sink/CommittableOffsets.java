@@ -14,16 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which offsets may be committed, and reports how far the task has come to the {@link OffsetStore}, if the
- * writer has one. Only the task thread uses this class.
+ * Decides which offsets may be committed, and reports the task's progress to the {@link OffsetStore}, if the writer has
+ * one. Only the task thread uses this class.
  *
  * <ul>
  *   <li>The tracker knows the records without an {@link Outcome}.
  *   <li>The <em>offset store</em> keeps offsets on the target server, with the data. Kafka never gets a higher offset
- *       than the server has, so that a lower one on the server shows lost commits.
- *   <li>A <em>rewind</em> reads a partition again from a <em>new offset</em>, and begins a new assignment. That is
- *       SEEKING until Connect has moved the consumer. It may then be CHECKING_CHECKPOINT, which only reads, to see
- *       whether the topic is still the same, or SCANNING, which skips records that have had their outcome.
+ *       than the server has, so that a lower offset on the server reveals lost commits.
+ *   <li>A <em>rewind</em> reads a partition again from a <em>new offset</em>, and begins a new assignment. That
+ *       assignment is SEEKING until Connect has moved the consumer. It may then be CHECKING_CHECKPOINT, which only
+ *       reads, to see whether the topic is still the same, or SCANNING, which skips records that already have an
+ *       outcome.
  * </ul>
  */
 final class CommittableOffsets<E> {

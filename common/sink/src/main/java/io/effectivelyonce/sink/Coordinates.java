@@ -3,7 +3,7 @@ package io.effectivelyonce.sink;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Names a record by its original topic, partition and offset, so that an operator can find it in Kafka. */
+/** Identifies a record by its original topic, partition and offset, so that an operator can find it in Kafka. */
 public final class Coordinates {
     /**
      * Matches the topic, partition and offset at the beginning of a message, with a group for each. Stored dead letters

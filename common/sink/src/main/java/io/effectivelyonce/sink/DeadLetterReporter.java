@@ -81,7 +81,7 @@ final class DeadLetterReporter<E> {
 
     /**
      * Sends a report. If the producer rejects a record at once, for instance because it is too large, Connect drops the
-     * failed future and returns a completed one, as if the record were in the queue. A report that was really sent is
+     * failed future and returns a completed one, as if the record were in the DLQ. A report that was really sent is
      * usually still in progress when Connect returns. So a report that is already complete is sent again later to find
      * out whether the producer rejects it.
      */

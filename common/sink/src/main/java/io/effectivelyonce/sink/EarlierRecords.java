@@ -3,8 +3,8 @@ package io.effectivelyonce.sink;
 import java.util.function.Predicate;
 
 /**
- * Tells a new sink from one that has lost its tables or its index. Both find no state, but only the second starts
- * behind records that it would have written.
+ * Distinguishes a new sink from one that has lost its tables or its index. Neither finds any stored state, but only the
+ * second starts after records that it would have written.
  */
 public interface EarlierRecords {
     EarlierRecords NONE = topics -> false;
@@ -13,9 +13,9 @@ public interface EarlierRecords {
      * Returns whether Kafka has a record of these topics that lies before the task's start, and that the sink would
      * have written. This method blocks while the task thread reads those records, so only a writer may call it.
      *
-     * <p>After a yes, look for the state again, because another task may have created it meanwhile.
+     * <p>If the result is true, look for the state again, because another task may have created it meanwhile.
      *
-     * @throws InterruptedException if the task stops meanwhile
+     * @throws InterruptedException if the task is stopped meanwhile
      */
     boolean exist(Predicate<String> topics) throws InterruptedException;
 

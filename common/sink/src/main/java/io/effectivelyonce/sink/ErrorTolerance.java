@@ -25,7 +25,7 @@ public final class ErrorTolerance {
 
     /**
      * The options that add a dead letter queue to a connector that tolerates errors. Connect would create the topic
-     * with a retention, and fails to create it with fewer than three brokers.
+     * with a limited retention period, and fails to create it with fewer than three brokers.
      */
     public static final String NEW_QUEUE =
             QUEUE + " (create that topic first, with retention.ms=-1 and message.timestamp.type=CreateTime) and "
@@ -60,7 +60,10 @@ public final class ErrorTolerance {
         return new ErrorTolerance(reporter, "", namesQueue(config), isTrue(config, "errors.log.enable"));
     }
 
-    /** Rejects {@code errors.tolerance=all} unless rejected records go to a queue from which they can be redriven. */
+    /**
+     * Rejects {@code errors.tolerance=all} unless rejected records go to a dead letter queue from which they can be
+     * redriven.
+     */
     public static void check(Map<String, String> config, OptionRules rules) {
         if (!tolerates(config)) {
             return;
@@ -91,7 +94,7 @@ public final class ErrorTolerance {
         return config.getOrDefault(TOLERANCE, "").trim().equalsIgnoreCase("all");
     }
 
-    /** Returns whether a configuration names a dead letter queue. */
+    /** Returns whether a configuration specifies a dead letter queue. */
     public static boolean namesQueue(Map<String, String> config) {
         return !config.getOrDefault(QUEUE, "").isBlank();
     }

@@ -9,10 +9,10 @@ import java.time.Duration;
  *
  * @param records the number of pending records at which the task is full
  * @param bytes the memory of pending records at which the task is full, even if its share of the pool is larger
- * @param put how long one {@code put} waits at most while the task is full; {@code put} can't see that the worker is
- *     stopping
- * @param close how long a revocation or a stop waits at most for work that was sent already; all tasks of a worker
- *     share its {@code task.shutdown.graceful.timeout.ms}, 5 seconds by default
+ * @param put the maximum time that one {@code put} waits while the task is full; {@code put} can't see that the worker
+ *     is stopping
+ * @param close the maximum time that a revocation or a stop waits for work in flight; all tasks of a worker share its
+ *     {@code task.shutdown.graceful.timeout.ms}, 5 seconds by default
  * @param pool the memory that the task shares with other tasks
  */
 public record Limits(int records, long bytes, Duration put, Duration close, MemoryPool pool) {

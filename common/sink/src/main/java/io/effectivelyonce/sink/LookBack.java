@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for {@link EarlierRecords}. Connect shows neither a partition's oldest offset nor whether the task starts at a
- * committed one. So the task seeks to the beginning, reads up to its start offset without writing, and seeks back.
+ * Searches Kafka for {@link EarlierRecords}. Connect exposes neither a partition's earliest offset nor whether the task
+ * starts at a committed offset. The task therefore seeks to the beginning, reads up to its start offset without
+ * writing, and seeks back.
  *
  * <p>Connect regards the offset of a seek as committed, so the task commits nothing while {@link #isAway}. A task that
  * dies meanwhile has changed nothing. Writers call {@link #exist}, and only the task thread calls the other methods.

@@ -14,14 +14,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Tracks the records without an outcome, per partition and in offset order, and so knows the watermark: the lowest
- * offset without an outcome. A record without an outcome is pending.
+ * Tracks the pending records, which have no outcome yet, per partition and in offset order. The lowest pending offset
+ * of a partition is its watermark.
  *
  * <p>Filtered records are not kept, since they neither hold back nor move the watermark. A completed record is removed
- * at once, even if an earlier one stays pending for long, so the records in memory are exactly those that count against
- * the limits. Only the task thread uses this class.
+ * at once, even if an earlier one stays pending for a long time, so the records in memory are exactly those that count
+ * against the limits. Only the task thread uses this class.
  *
- * <p>Each {@link PartitionAssignment} is tracked by itself. A record is <i>delivered</i> when Connect hands it to the
+ * <p>Each {@link PartitionAssignment} is tracked separately. A record is <i>delivered</i> when Connect hands it to the
  * task. A {@link ReadPosition} is the offset of a delivered record, with the newest timestamp up to there. The
  * <i>limits</i> bound the number and the memory of the pending records.
  */

@@ -3,8 +3,8 @@ package io.effectivelyonce.sink;
 import java.util.Locale;
 
 /**
- * The outcome of a record, which it has once it is written, dropped or in the dead letter queue. Every record gets
- * exactly one, and its offset may be committed only after that.
+ * The outcome of a record, which is known once the record has been written, dropped or sent to the dead letter queue.
+ * Every record gets exactly one outcome, and its offset may be committed only after that.
  */
 public enum Outcome {
     /** The effect was committed. */

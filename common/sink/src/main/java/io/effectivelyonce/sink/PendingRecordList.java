@@ -1,8 +1,8 @@
 package io.effectivelyonce.sink;
 
 /**
- * A linked list of pending records in the order of delivery. Each record links to the adjacent ones itself. So removing
- * one, which happens for every record, is quick and allocates nothing.
+ * A linked list of pending records in the order of delivery. The links are stored in the records themselves, so
+ * removal, which happens for every record, is fast and allocates nothing.
  */
 final class PendingRecordList<E> {
     private PendingRecord<E> first;

@@ -4,8 +4,8 @@ import io.effectivelyonce.core.PrintableText;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * An error that concerns a single record. The record is rejected to the dead letter queue, or the task fails at it if
- * the user has chosen that. The message says what was found and what to do, and never contains a value of the record.
+ * An error that concerns a single record. The record goes to the dead letter queue, or fails the task if the user has
+ * configured that. The message says what was found and what to do, and never contains a value of the record.
  *
  * <p>The exception has no cause, because messages of drivers and servers may quote the row.
  */

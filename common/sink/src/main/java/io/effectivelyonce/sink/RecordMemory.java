@@ -5,11 +5,11 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Decides which parts of a pending record stay in memory, and counts them for all sinks. Only the task thread uses this
- * class.
+ * Decides which parts of a pending record stay in memory, and estimates their size, for all sinks. Only the task thread
+ * uses this class.
  *
- * <p>A worker attaches the bytes from Kafka to each record, for the dead letter queue. Its API doesn't tell their
- * length, so they count as the record's length in JSON or as the consumer's average, whichever is larger.
+ * <p>A worker attaches the bytes from Kafka to each record, for the dead letter queue. Its API doesn't expose their
+ * length, so it is estimated as the record's length in JSON or as the consumer's average, whichever is larger.
  */
 final class RecordMemory {
     /** The memory of the objects that the consumer, Connect and the task have for each record. */

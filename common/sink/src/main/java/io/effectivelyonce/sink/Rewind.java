@@ -5,7 +5,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * A request to read a partition again. It is {@linkplain PartitionAssignment#requestRewind made on one assignment}, and
  * {@link Rewinder} hands it to the next one. Nothing else keeps a rewind, so it ends with its assignment, and the next
- * task that gets the partition finds its cause again.
+ * task that gets the partition detects the cause again.
  *
  * <p>The <em>server</em> is the sink's database, whose offset store commits the offset together with the events, and
  * can lose commits in a failover.

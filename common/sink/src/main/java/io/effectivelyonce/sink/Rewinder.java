@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Carries out the requested {@linkplain Rewind rewinds}, and takes each assignment that begins with one through its
  * {@linkplain State states}. Only the task thread uses this class.
  *
- * <p>Each {@code put} calls {@link #polled}, then {@link #read} for each record, and then {@link #rewindRequested}. The
- * check of a checkpoint takes two rewinds to the same offset: after the first the task only looks at the records'
+ * <p>Each {@code put} calls {@link #polled}, then {@link #read} for each record, and then {@link #rewindRequested}.
+ * Checking a checkpoint requires two rewinds to the same offset: after the first the task only inspects the records'
  * timestamps, and after the second it writes the records.
  */
 final class Rewinder<E> {
@@ -136,7 +136,7 @@ final class Rewinder<E> {
             long watermark = tracker.offsets().get(assignment).safe();
             return Math.min(watermark, committable.upperBound(assignment).orElse(watermark));
         }
-        // The server's offset may be past a record whose dead letter isn't in the queue yet.
+        // The server's offset may be past a record whose dead letter isn't in the DLQ yet.
         long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
         return Math.min(rewind.newOffset(), pending);
     }

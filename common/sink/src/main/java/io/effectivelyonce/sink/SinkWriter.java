@@ -11,7 +11,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * Writes records to the server on its own threads, and batches, orders and retries them as that server requires.
  *
- * <p>All methods are called by the task thread. No method waits for the server longer than its description says.
+ * <p>All methods are called by the task thread. No method waits for the server longer than its Javadoc specifies.
  *
  * @param <E> what a record is converted to
  */
@@ -72,7 +72,8 @@ public interface SinkWriter<E> {
     /**
      * This method must be called when assignments have ended. Drops their records that were not sent, and waits up to
      * {@code atMost} for the records that were sent. The results of these assignments are ignored from now on. If the
-     * server itself doesn't reject late writes, nothing unfinished may be committed after this returns.
+     * server itself doesn't reject writes from an ended assignment, nothing unfinished may be committed after this
+     * returns.
      */
     void revoke(Set<PartitionAssignment> ended, Duration atMost);
 

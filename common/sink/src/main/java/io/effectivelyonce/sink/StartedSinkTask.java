@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * deliveries, and because only the task thread uses the task's context, the dead letter reporter and the offset
  * tracker. The writer has its own threads, and returns results through a queue.
  *
- * <p>{@link #put} never throws {@code RetriableException}, because Connect would deliver records again that are already
+ * <p>{@link #put} never throws {@code RetriableException}, because Connect would redeliver records that are already
  * pending: the writer retries while the task keeps polling. {@link #preCommit} never throws, because Connect would
  * rewind while work is in progress.
  *

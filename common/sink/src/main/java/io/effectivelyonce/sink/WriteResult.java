@@ -1,8 +1,8 @@
 package io.effectivelyonce.sink;
 
 /**
- * The result of writing one record, reported when the server has confirmed or rejected it, or when the writer leaves it
- * for later.
+ * The result of writing one record, reported when the server has confirmed or rejected it, or when the writer defers
+ * it.
  *
  * @param <E> what a record is converted to
  */

@@ -1,5 +1,5 @@
 /**
- * The part of a sink task that all sinks share: from a delivered record to its outcome and the offset that may be
- * committed.
+ * The part of a sink task that all sinks share. It takes a delivered record to its outcome, and determines the offset
+ * that may be committed.
  */
 package io.effectivelyonce.sink;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Rejects a header that has the same name as another header of the event, because consumers couldn't tell them apart.
+ * Rejects a header that has the same name as another header of the event, because consumers couldn't distinguish them.
  */
 public final class HeaderNameValidator {
     private static final List<String> ALL = List.of(

@@ -5,7 +5,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Headers;
 
-/** Headers with the same text on every event. */
+/** Headers with the same value on every event. */
 public record ConstantHeaders(List<NameValue> constants) implements HeaderWriter {
     /** Parses items in the form {@code header:text}. */
     public static ConstantHeaders parse(String key, List<?> items) {

@@ -11,7 +11,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Headers;
 
 /**
- * Hands the trace in which the row was written on to the consumer of the event. The column contains a W3C
+ * Propagates the trace in which the row was written to the consumer of the event. The column contains a W3C
  * {@code traceparent}, a JSON object, or the properties that the Quarkus extension of Debezium writes, with
  * {@code traceparent} and {@code tracestate} among them. As the W3C specification requires, a malformed context is
  * ignored, so it doesn't make the row invalid.

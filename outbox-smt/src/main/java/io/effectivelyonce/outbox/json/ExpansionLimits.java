@@ -6,7 +6,8 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Limits the two parts of an expansion that can grow with the square of the document's size, before they take memory.
+ * Limits the two parts of an expansion that can grow quadratically with the document's size, before they allocate
+ * memory.
  */
 final class ExpansionLimits {
     /** Even at one byte for each field, such an event has twice the size that Kafka takes by default. */

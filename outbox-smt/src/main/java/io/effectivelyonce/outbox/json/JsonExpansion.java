@@ -15,8 +15,8 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
  * Expands JSON text to a value, either completely or not at all: the text is replaced only after both schema and value
- * are complete. Text that can't be expanded without loss stays as it is, except that the form with a schema rounds
- * fractions, which {@link #hasRounded} tells.
+ * are complete. Text that can't be expanded losslessly is left unchanged. The one exception is that expansion with a
+ * schema rounds fractions, which {@link #hasRounded} reports.
  */
 public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJsonExpansion {
     /** The values of the option. */

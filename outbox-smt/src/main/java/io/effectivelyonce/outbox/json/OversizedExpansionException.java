@@ -1,7 +1,8 @@
 package io.effectivelyonce.outbox.json;
 
 /**
- * A document whose expansion would take too much memory. The message says what was found, and never contains the text.
+ * Thrown if expanding a document would take too much memory. The message says what was found, and never contains the
+ * text.
  */
 public final class OversizedExpansionException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package io.effectivelyonce.outbox.json;
 
 import io.effectivelyonce.core.Surrogates;
 
-/** Text that can't be converted from JSON. The message gives the reason and never contains the text. */
+/** Thrown if a string can't be converted from JSON. The message states the reason and never contains the string. */
 public final class UnusableJsonException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -12,8 +12,8 @@ import java.util.Optional;
  * Decodes the content of a logical message. Depending on {@code binary.handling.mode} it arrives as bytes, or as base64
  * or hexadecimal text.
  *
- * <p>The first character tells base64 and hexadecimal text apart, because the decoded text starts with a brace or white
- * space. That is 7, 2 or 0 in hexadecimal digits, and e, I, C or D in base64.
+ * <p>The first character distinguishes base64 from hexadecimal text, because the decoded text starts with a brace or
+ * white space. That is 7, 2 or 0 in hexadecimal digits, and e, I, C or D in base64.
  */
 final class LogicalMessageDecoder {
     private LogicalMessageDecoder() {}

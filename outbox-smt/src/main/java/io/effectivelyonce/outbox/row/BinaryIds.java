@@ -6,9 +6,11 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
- * Decides what the header {@code id} and the key are if their column has bytes, which StringConverter can't write.
+ * Determines how the {@code id} header and the key are represented if their column is binary, because StringConverter
+ * can't write bytes.
  *
- * @param mode has no default, because bytes may be lost, and text would change the IDs of a connector that keeps them
+ * @param mode has no default, because a converter may lose bytes, whereas text would change the IDs of a connector
+ *     whose converters preserve them
  */
 public record BinaryIds(Optional<Mode> mode) {
     public static final String OPTION = "binary.id.handling.mode";

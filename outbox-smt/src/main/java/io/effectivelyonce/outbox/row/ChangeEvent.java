@@ -14,7 +14,7 @@ public final class ChangeEvent {
     private static final String POLLED_SOURCE = "io.effectivelyonce.source.Source";
 
     private final Struct envelope;
-    /** The name to use instead of the table; null if the event's source block names the table. */
+    /** The name to use instead of the table; null if the event's source block contains the table name. */
     private final String origin;
 
     private final ChangeOperation operation;

@@ -10,8 +10,8 @@ import java.util.Optional;
  * Reads the event ID of a row. A row without one is invalid, because a consumer could not distinguish a redelivery from
  * a new event.
  *
- * <p>The canonical text of a string is the string itself, and that of a number its digits. For 16 bytes it is the usual
- * notation of a UUID, and for fewer or more bytes hexadecimal digits.
+ * <p>The canonical form of a string is the string itself, and that of a number is its digits. A 16-byte value is
+ * written as a UUID, and a binary value of any other length as hexadecimal digits.
  */
 public final class EventIdReader {
     /** The required format of an ID. */

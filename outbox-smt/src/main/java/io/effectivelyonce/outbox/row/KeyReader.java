@@ -7,7 +7,7 @@ import io.effectivelyonce.outbox.json.UnusableJsonException;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
-/** Reads the key of a row that has no column for it: from a field of a JSON column, or none. */
+/** Reads the key of a row that has no key column. The key is either a field of a JSON column, or absent. */
 final class KeyReader {
     private static final String EXPECTED = "a JSON field with a string or a number";
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.outbox.row;
 
-/** What happens to a placed column that the table doesn't have. */
+/** The behaviour if a column with a configured placement is missing from the table. */
 public enum MissingColumnBehavior {
     /** The row is invalid. */
     ERROR,

@@ -136,12 +136,12 @@ public final class OutboxRow {
         return field;
     }
 
-    /** Names the row for error messages; the event ID is {@code unknown} if it can't be read. */
+    /** Identifies the row for error messages; the event ID is {@code unknown} if it can't be read. */
     public RowReference reference() {
         return reference(change, columns, names);
     }
 
-    /** Names the changed row, for any kind of change. */
+    /** Identifies the changed row, for any kind of change. */
     public static RowReference reference(ChangeEvent change, OutboxColumns names) {
         return reference(change, change.after() == null ? change.before() : change.after(), names);
     }

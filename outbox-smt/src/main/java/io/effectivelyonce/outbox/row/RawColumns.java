@@ -5,10 +5,11 @@ import io.effectivelyonce.core.data.ConnectValues;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
- * Rejects values that may be lost in a way that a transform can't see. Connect doesn't tell it the converters, and a
- * change event doesn't tell an oid from a bigint. outbox-source knows both, and checks its rows itself.
+ * Rejects values that may be lost in a way that a transform can't detect. Connect doesn't expose the converters to a
+ * transform, and a change event doesn't distinguish an oid from a bigint. outbox-source has both pieces of information,
+ * and checks its rows itself.
  *
- * @param accepted whether the user has said that such values are meant as they are
+ * @param accepted whether the user has confirmed that such values are to be published unchanged
  */
 public record RawColumns(boolean accepted) {
     /**

@@ -2,7 +2,7 @@ package io.effectivelyonce.outbox.row;
 
 import org.apache.kafka.connect.data.Schema;
 
-/** Describes values by their type, so that no value of a row gets into a log. */
+/** Describes values by their type, so that no row data is logged. */
 public final class TypeDescription {
     public static final String NULL = "null";
 

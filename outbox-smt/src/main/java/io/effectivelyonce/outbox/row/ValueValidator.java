@@ -11,7 +11,7 @@ import org.apache.kafka.connect.errors.DataException;
 
 /**
  * Rejects a value that doesn't match its schema, such as a decimal with another scale or a date with a time of day. A
- * converter that writes schemas would refuse it later, when the policy for invalid rows no longer applies. A converter
+ * converter that writes schemas would reject it later, when the policy for invalid rows no longer applies. A converter
  * without schemas would write it and so hide the problem.
  */
 public final class ValueValidator {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The converters that a connector names. StringConverter writes only a description of bytes and of structs. */
+/**
+ * The converters that a connector specifies. They matter because StringConverter writes only a description of bytes and
+ * structs, and not their content.
+ */
 public final class Converters {
     public static final String VALUE = "value.converter";
     public static final String HEADER = "header.converter";

@@ -2,7 +2,7 @@ package io.effectivelyonce.source.config;
 
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** An option doesn't fit the database. */
+/** Thrown if an option doesn't match the database. */
 public final class OptionException extends ConnectException {
     private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** The options of outbox-smt, as far as the source must know which tables and columns the transform reads. */
+/** The options of outbox-smt that the source needs in order to know which tables and columns the transform reads. */
 public record RouterOptions(String prefix, Map<String, String> options) {
     public static final String ID = "table.field.event.id";
     public static final String KEY = "table.field.event.key";
@@ -36,7 +36,7 @@ public record RouterOptions(String prefix, Map<String, String> options) {
             "route.partition.by.field",
             "event.headers.json.field");
 
-    /** A column, and the option that names it. */
+    /** A column, and the option that specifies it. */
     public record NamedColumn(String option, String name) {}
 
     /** The options of the first transform if that is outbox-smt, which then sees the table's own columns. */
@@ -131,7 +131,7 @@ public record RouterOptions(String prefix, Map<String, String> options) {
                 .map(option -> prefix + option);
     }
 
-    /** Whether the transform takes {@code schema.table} for an outbox. */
+    /** Whether the transform treats {@code schema.table} as an outbox. */
     boolean includes(String table) {
         List<String> patterns = RawOptions.list(options, TABLES);
         try {

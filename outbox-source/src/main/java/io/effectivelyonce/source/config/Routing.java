@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Follows a change event of the outbox through the connector's transforms, up to the router that takes it. */
+/** Traces an outbox change event through the connector's transforms, up to the router that handles it. */
 public final class Routing {
     /** The transforms that may have had the record before the router. */
     private final List<Transform> earlier = new ArrayList<>();
@@ -16,7 +16,7 @@ public final class Routing {
     private boolean predicateUnknown;
 
     /**
-     * @param topic the topic that the source gives its records
+     * @param topic the topic that the source assigns to its records
      * @param table the outbox as {@code schema.table}
      */
     public Routing(List<Transform> transforms, String topic, String table) {

@@ -14,7 +14,8 @@ import java.util.Optional;
 /**
  * A valid configuration; {@link SourceOptions} describes its parts.
  *
- * @param mayLackPublishedColumn whether that column is only the default, which a table with a status needn't have
+ * @param mayLackPublishedColumn whether the published column is only the default, which a table with a status column
+ *     needn't have
  * @param acceptsExistingTable whether the user has accepted that the table may be meant for another relay
  */
 public record SourceConfig(

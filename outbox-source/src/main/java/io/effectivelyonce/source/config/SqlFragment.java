@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A condition or a list of assignments that the user has written. It is read only far enough to find its parts and
+ * A condition or a list of assignments that the user has written. It is parsed only far enough to find its parts and
  * their columns.
  */
 public record SqlFragment(String text) {
@@ -101,7 +101,7 @@ public record SqlFragment(String text) {
         return assignedColumns().stream().anyMatch(assigned -> means(assigned, column));
     }
 
-    /** The expression that one of the assignments gives the column. */
+    /** The expression that one of the assignments assigns to the column. */
     public Optional<SqlFragment> valueOf(String column) {
         return expression().split(",").stream()
                 .filter(one ->
@@ -145,7 +145,7 @@ public record SqlFragment(String text) {
 
     /**
      * The tokens in lower case, without parentheses and spaces, with C for the column and L for each literal. For the
-     * column {@code status}, {@code (status IS NULL OR status = 0)} gives {@code CisnullorC=L}.
+     * column {@code status}, {@code (status IS NULL OR status = 0)} yields {@code CisnullorC=L}.
      */
     private String shape(String column) {
         StringBuilder shape = new StringBuilder();

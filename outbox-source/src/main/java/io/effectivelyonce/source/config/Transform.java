@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One of the connector's transforms. The source can't load it, and so knows only outbox-smt and Kafka's own transforms
- * and predicates, by their names.
+ * One of the connector's transforms. The source can't load it, so it recognises only outbox-smt and Kafka's own
+ * transforms and predicates, by their names.
  *
  * @param name the key under which it is configured, such as {@code transforms.outbox}
  * @param predicate the options of its predicate; empty if it has none
@@ -21,7 +21,7 @@ public record Transform(String name, Map<String, String> options, Map<String, St
             + "|DropHeaders|ValueToKey|\\w+\\$Key"
             + "|(HeaderFrom|HoistField|InsertField|MaskField|ReplaceField|TimestampConverter)\\$Value");
 
-    /** Whether Connect gives a record to a transform. */
+    /** Whether Connect applies a transform to a record. */
     enum Applies {
         YES,
         NO,
@@ -95,7 +95,7 @@ public record Transform(String name, Map<String, String> options, Map<String, St
         return holds.get() == Boolean.parseBoolean(options.get("negate")) ? Applies.NO : Applies.YES;
     }
 
-    /** The topic that the transform gives a record of this topic; empty if that is unknown. */
+    /** The topic that the transform assigns to a record of this topic; empty if that is unknown. */
     Optional<String> topicAfter(String topic) {
         if (!typeIn(options).equals("RegexRouter")) {
             return isUnknown() || typeIn(options).equals("TimestampRouter") ? Optional.empty() : Optional.of(topic);

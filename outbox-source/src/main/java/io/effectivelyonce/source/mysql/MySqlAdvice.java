@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Advice in the SQL of MySQL and MariaDB. */
+/** Generates advice in the SQL dialect of MySQL and MariaDB. */
 record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean deletesLater) implements TableAdvice {
     private static final String SET_LOCK_TIMEOUT = "SET SESSION lock_wait_timeout = 1; ";
 
     /**
-     * Adding an AUTO_INCREMENT column stops inserts while it copies the table. The value of uuid_short() rises as well.
-     * It depends on the server, so the seconds come first, which keeps the order across a failover.
+     * Adding an AUTO_INCREMENT column blocks inserts while it copies the table. The value of uuid_short() also
+     * increases. It depends on the server, so the seconds come first, which keeps the order across a failover.
      *
      * <p>unix_timestamp() is the time at which the statement began, which may since have waited for the aggregate's
      * lock, so the time until sysdate() is added. unix_timestamp(sysdate()) would be ambiguous in the hour that a

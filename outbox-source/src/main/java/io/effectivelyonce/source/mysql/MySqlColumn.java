@@ -16,13 +16,13 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * A column of an outbox in MySQL. Values are read as the server's text, because drivers and their options differ in
- * what they make of times and of {@code tinyint(1)}.
+ * A column of an outbox in MySQL. Values are read as the server's text, because drivers and their options differ in how
+ * they interpret temporal types and {@code tinyint(1)}.
  *
  * @param declared its type as SQL
  * @param virtual whether it is computed when it is read, in MariaDB possibly from the time
- * @param isSerial whether the database fills it with rising numbers
- * @param isSetByDatabase whether a default or a trigger may give it a value
+ * @param isSerial whether the database fills it with increasing numbers
+ * @param isSetByDatabase whether a default or a trigger may set its value
  */
 record MySqlColumn(
         String name,

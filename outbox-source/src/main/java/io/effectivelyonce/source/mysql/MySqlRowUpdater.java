@@ -15,8 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sets rows as published in MySQL, and finds them by their primary keys, a portion at a time. The statement is, for
- * example:
+ * Marks rows as published in MySQL, locating them by primary key, one chunk at a time. The statement is, for example:
  *
  * <pre>
  * UPDATE outbox FORCE INDEX (PRIMARY) SET published_at = now(6)

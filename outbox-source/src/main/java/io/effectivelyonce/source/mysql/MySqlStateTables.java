@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The source's tables in MySQL. Names are bytes, because a collation would merge them. The keys of a batch are one to a
- * line, their columns URL-encoded and separated by commas.
+ * The source's state tables in MySQL. Names are stored as bytes, because a collation could treat different names as
+ * equal. A batch's keys are stored one per line, with their columns URL-encoded and separated by commas.
  */
 final class MySqlStateTables extends StateTables {
 

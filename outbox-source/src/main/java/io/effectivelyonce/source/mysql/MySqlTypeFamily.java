@@ -4,7 +4,7 @@ import static io.effectivelyonce.source.table.Column.named;
 
 import org.apache.kafka.connect.data.SchemaBuilder;
 
-/** The types of columns, as far as they are read differently. */
+/** Groups column types by how their values are read. */
 enum MySqlTypeFamily {
     BIT,
     INT8,

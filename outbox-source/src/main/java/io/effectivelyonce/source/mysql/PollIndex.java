@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The index with which a poll reads only the rows that it returns.
  *
  * @param fixed the columns that have the same value in all pending rows; they come first, in any order
- * @param following the order, and then the time when a row is due
+ * @param following the order column, followed by the column with the row's due time
  */
 record PollIndex(List<MySqlColumn> fixed, List<MySqlColumn> following) {
     static PollIndex of(OutboxTable<MySqlColumn> table) {

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Advice in PostgreSQL's SQL. {@code FAMILY} is a WITH clause for the table {@code family}, which lists the outbox with
- * its partitions and child tables. {@code REPEAT} tells the user to repeat a step whose lock has timed out.
+ * Generates advice in PostgreSQL's SQL dialect. {@code FAMILY} is a WITH clause that defines the table {@code family},
+ * which lists the outbox with its partitions and child tables. {@code REPEAT} tells the user to repeat a step whose
+ * lock has timed out.
  */
 final class PostgresAdvice implements TableAdvice {
     /**

@@ -22,8 +22,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
 /**
- * A column of the outbox, read with the schema and value that Debezium gives it by default. Other types than those here
- * become text.
+ * A column of the outbox, read with the schema and value that Debezium produces for it by default. Types that aren't
+ * listed here are read as strings.
  *
  * @param type the catalog's name of its type, or of a domain's base type
  * @param declared its type as SQL

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Sets rows as published in PostgreSQL, and finds them by their primary keys. The statement is, for example:
+ * Marks rows as published in PostgreSQL, locating them by primary key. The statement is, for example:
  *
  * <pre>
  * UPDATE outbox SET published_at = now()
@@ -23,8 +23,9 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>A key alone doesn't identify a row, because after a failover a serial key can belong to another event. So a row
- * must also be as it was read, which its <i>digest</i> shows: a hash of its key and of the values in its record. A row
- * is <i>pending</i> if it meets the outbox's condition for unpublished rows, and <i>waiting</i> if it is also due.
+ * must also be unchanged since it was read, which its <i>digest</i> shows: a hash of its key and of the values in its
+ * record. A row is <i>pending</i> if it meets the outbox's condition for unpublished rows, and <i>waiting</i> if it is
+ * also due.
  *
  * <p>CASE and coalesce hide all conditions but the key from the planner, which would otherwise scan the index of all
  * pending rows.

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The source's tables in PostgreSQL. The keys of a batch are an array of two dimensions. */
+/** The source's state tables in PostgreSQL. A batch's keys are stored as a two-dimensional array. */
 final class PostgresStateTables extends StateTables {
     /** The partitions and parents of a table, at any distance, in schemas whose owners the role can read. */
     private static final String RELATIVES = """

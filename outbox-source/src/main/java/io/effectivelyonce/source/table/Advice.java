@@ -20,8 +20,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What the user should know about an outbox, for validation, the log and the command. The source works without
- * following it, except at a takeover.
+ * Produces advice about an outbox, for validation, the log and the CLI. The source works even if the advice is ignored,
+ * except when it takes over a table.
  */
 public final class Advice {
     /** A count stops after this many rows. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
-/** A column of the outbox, read with the schema and value that Debezium gives it by default. */
+/** A column of the outbox, read with the schema and value that Debezium produces for it by default. */
 public interface Column {
     String name();
 
@@ -31,7 +31,7 @@ public interface Column {
         return false;
     }
 
-    /** Whether the database fills it with rising numbers. */
+    /** Whether the database fills it with increasing numbers. */
     boolean isSerial();
 
     /**
@@ -47,7 +47,7 @@ public interface Column {
     /** The expression whose result {@link #keyText} takes. */
     String selectedAsKey();
 
-    /** A text by which the value is found again. */
+    /** A string by which the value can be looked up again. */
     String keyText(ResultSet row, int index) throws SQLException;
 
     /** The parameter in SQL that takes a {@link #keyArgument}. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A kind of database in which an outbox can be. */
+/** The operations for one kind of database that can contain an outbox. */
 public interface Dialect {
     /** The limit on the time of a statement with which {@link #begin} starts. */
     Duration STATEMENT = Duration.ofSeconds(60);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * A warning that the table is the outbox of a framework (Spring Modulith, CAP or Eventuate) and cannot be polled as
  * configured. The framework is recognised by the names of the columns.
  *
- * @param warning what goes wrong, and the way that works
+ * @param warning what goes wrong, and the setup that works
  * @param losesEvents whether the configuration loses events for certain while the library runs
  */
 public record FrameworkOutboxWarning(String warning, boolean losesEvents) {

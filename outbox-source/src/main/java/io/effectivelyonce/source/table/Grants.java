@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the privileges that the user lacks, by trying each on no rows. MySQL's catalog doesn't show those of roles. */
+/**
+ * Finds the privileges that the user lacks, by trying each one in a statement that matches no rows. MySQL's catalog
+ * doesn't show the privileges granted through roles.
+ */
 public final class Grants {
     private final Connection connection;
     private final Database database;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * The operations on an outbox as it is defined now. They run in the caller's transaction, and none makes an insert
- * wait.
+ * The operations on an outbox as it is currently defined. They run in the caller's transaction, and none blocks an
+ * insert.
  */
 public interface Outbox {
     /** Where events come from, in the words of Debezium's connector for this database. */

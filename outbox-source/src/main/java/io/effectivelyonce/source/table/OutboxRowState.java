@@ -1,6 +1,6 @@
 package io.effectivelyonce.source.table;
 
-/** What a row of the outbox is to the source. */
+/** The state of an outbox row, from the source's point of view. */
 public enum OutboxRowState {
     /** It will be published. */
     WAITING,

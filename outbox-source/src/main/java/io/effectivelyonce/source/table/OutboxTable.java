@@ -22,7 +22,7 @@ import org.apache.kafka.connect.data.Struct;
  *
  * @param name its name with the schema
  * @param cascade a foreign key by which the deletion of a row would delete others of this table; empty without a
- *     retention
+ *     retention period
  * @param order the column in whose order rows are published
  * @param rows which rows are pending, and how they are marked as published
  */

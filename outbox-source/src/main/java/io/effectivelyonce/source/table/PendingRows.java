@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which rows are to be published, and how they are marked as published, in SQL. A row is <i>pending</i> if its
- * published column is unset and it meets the user's condition, and it <i>waits</i> if it is also due.
+ * Builds the SQL that selects the rows to publish, and that marks them as published. A row is <i>pending</i> if its
+ * published column is unset and it meets the user's condition, and it is <i>waiting</i> if it is also due.
  *
  * @param publishedColumn the timestamp or boolean that is set in published rows
  * @param due the column with the time from which a row may be published

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which rows count as published, in SQL: those that look as the source would leave them. A row that isn't pending may
- * also have failed. To delete a row, {@link Retention} asks for more.
+ * Builds the SQL condition for rows that count as published: those that look as the source would leave them. It isn't
+ * enough that a row is no longer pending, because it may have failed. {@link Retention} requires further proof before
+ * it deletes a row.
  *
  * <p>A row is <i>pending</i> if its <i>published column</i>, such as {@code published_at}, is not yet set, and it meets
  * the <i>user's condition</i>, which is {@code pending.condition}. Either may be absent. Any other row is published if
@@ -23,9 +24,9 @@ import java.util.function.Predicate;
  * 3. none                           none                published_at is a plausible time
  * </pre>
  *
- * <p>In the first case, {@code 'sent'} is a <i>published value</i>: one that tells the row's state. In the second, null
- * is an <i>unset value</i>: what the user's condition expects in a column that the source fills later. That may also be
- * 0 or an empty text.
+ * <p>In the first case, {@code 'sent'} is a <i>published value</i>: one that indicates the row's state. In the second,
+ * null is an <i>unset value</i>: what the user's condition expects in a column that the source fills later. That may
+ * also be 0 or an empty string.
  */
 public final class PublishedRows {
     /** Mappers and MySQL write the year 0, 1 or 1970 for a time that isn't set. */

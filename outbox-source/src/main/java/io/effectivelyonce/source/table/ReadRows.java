@@ -5,8 +5,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Rows as they were read. A key alone doesn't identify a row: after a failover or a restore, a serial key belongs to
- * another event.
+ * The state of rows at the time when they were read. A key alone doesn't identify a row: after a failover or a restore,
+ * a serial key can belong to another event.
  *
  * @param columns the columns of the digests; none for a batch that an early release stored with only its keys
  */

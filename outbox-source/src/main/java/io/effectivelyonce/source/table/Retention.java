@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides which rows of an outbox the retention may delete. A row that looks published may be one that another relay,
- * which published the table before this source, gave up. So the row also needs a proof, which is the first of these
- * that the table allows:
+ * Decides which outbox rows may be deleted after the retention period. A row that looks published may have been
+ * abandoned by another relay that published the table before this source. Deletion therefore also requires proof, which
+ * is the first of the following that the table supports:
  *
  * <ol>
  *   <li>The row has the constant status that the source assigns, such as {@code status = 'sent'}.
@@ -90,13 +90,13 @@ public final class Retention {
      * source assigns
      *
      * <ul>
-     *   <li>to a column called status or state, which gives {@code "status" = 'sent'}, or else
-     *   <li>to a column where it alone ends the row's waiting, which gives {@code ("phase" = 2 AND (phase = 0) IS NOT
+     *   <li>to a column called status or state, which yields {@code "status" = 'sent'}, or else
+     *   <li>to a column where it alone ends the row's waiting, which yields {@code ("phase" = 2 AND (phase = 0) IS NOT
      *       TRUE)}.
      * </ul>
      *
      * <p>Other constants, such as one that releases a lock, are also found in failed rows. So they don't count here,
-     * although {@link PublishedRows} uses them to tell which rows look published.
+     * although {@link PublishedRows} uses them to determine which rows look published.
      */
     private Optional<String> constantStatusCondition() {
         List<? extends Column> assigned = table.columns().stream()
@@ -143,7 +143,7 @@ public final class Retention {
         return rows.publishedColumn().equals(Optional.of(column));
     }
 
-    /** Why no row at all is deleted although a retention is set, and the fix. */
+    /** Why no row at all is deleted although a retention period is set, and the fix. */
     public Optional<String> obstacle() {
         return table.cascade()
                 .map(key ->

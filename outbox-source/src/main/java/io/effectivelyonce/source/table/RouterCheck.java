@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Checks that the connector's transforms and converters bring the events of a table to Kafka. Connect confirms any
- * record that it has sent, so the source would otherwise update or delete rows whose events nobody can get.
+ * Checks that the connector's transforms and converters deliver a table's events to Kafka. Connect confirms any record
+ * that it has sent, so the source would otherwise update or delete rows whose events no consumer can read.
  */
 public final class RouterCheck {
     /** The fields of the source block in the source's change events. */
@@ -202,7 +202,7 @@ public final class RouterCheck {
                 .isPresent();
     }
 
-    /** A router that may never get a row is no reason to stop a task. */
+    /** A router that may never get a row is no reason to fail a task. */
     private void report(Severity severity, String text) {
         boolean unproven = severity == Severity.FAILS_TASK && routing.isPredicateUnknown();
         findings.add(new Finding(unproven ? Severity.FAILS_VALIDATION : severity, text));

@@ -11,7 +11,7 @@ import org.apache.kafka.connect.data.Struct;
 /**
  * A waiting row.
  *
- * @param ageMs its age; empty if the table doesn't tell it
+ * @param ageMs its age; empty if the table doesn't record it
  * @param values empty if the row doesn't fit into the batch
  */
 public record Row(ReadRows.Id id, long bytes, OptionalLong ageMs, Optional<Struct> values) {

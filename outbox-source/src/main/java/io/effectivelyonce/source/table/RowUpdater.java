@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Finds rows again that were read earlier. It names each by its key: a range would include rows that were committed
- * late and never read.
+ * Locates rows that were read earlier. It identifies each row by its key, because a range would include rows that were
+ * committed late and never read.
  */
 public interface RowUpdater {
     /**

@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The source's two tables in the schema of the outbox. They have four kinds of rows:
+ * The source's two state tables, which are in the outbox's schema. They contain four kinds of rows:
  *
  * <pre>
  * outbox_source_owners   outbox             connector
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  *
  * <p>The takeover is the moment from which only this source writes the published column, so that older values are
  * another relay's. A digest is a hash of an outbox row, which shows whether its key still belongs to the same event.
- * The last line of a batch has an empty key, and names the columns of the digests. The batches' column {@code read_at}
+ * The last line of a batch has an empty key, and lists the columns of the digests. The batches' column {@code read_at}
  * has the time of the insert.
  */
 public abstract class StateTables extends PluginTable {
@@ -86,7 +86,7 @@ public abstract class StateTables extends PluginTable {
     /** Adds a row to the owners, unless there is one with this key, and returns the number of new rows. */
     protected abstract int insertOwner(Connection connection, String key, String value) throws SQLException;
 
-    /** A text as a constant in SQL. */
+    /** Formats a string as an SQL literal. */
     protected abstract String literal(Connection connection, String text) throws SQLException;
 
     /** Other tables that show some of the same rows. */
@@ -316,7 +316,7 @@ public abstract class StateTables extends PluginTable {
                 .toList();
     }
 
-    /** Replaces a status row, or removes it if there are no texts. */
+    /** Replaces a status row, or removes it if there are no strings. */
     public void write(Connection connection, StatusRow statusRow, List<String> texts) throws SQLException {
         remove(connection, id(statusRow));
         if (!texts.isEmpty()) {
@@ -324,7 +324,7 @@ public abstract class StateTables extends PluginTable {
         }
     }
 
-    /** The texts of a status row that was written within this time; none if there is no such row. */
+    /** The strings of a status row that was written within this time; none if there is no such row. */
     public List<String> read(Connection connection, StatusRow statusRow, Duration within) throws SQLException {
         if (!database.exists(connection, batches)) {
             return List.of();

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The advice whose SQL depends on the database. Each statement must be right while rows wait and the application
- * writes. None rewrites the table or holds up inserts while it works. One that needs a lock for a moment waits at most
- * a second for it, because inserts queue behind it. Advice ends with a semicolon, so that several pieces can be pasted
- * together.
+ * Generates the advice whose SQL depends on the database. Each statement must be safe to run while rows are waiting and
+ * the application is writing. No statement rewrites the table or blocks inserts while it runs. A statement that briefly
+ * needs a lock waits at most a second for it, because inserts queue behind it. Advice ends with a semicolon, so that
+ * several pieces can be pasted together.
  */
 public interface TableAdvice {
     /** What to do about that limit. */

@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds columns by whose names the application's own relay probably chose its rows, and which no option mentions. */
+/**
+ * Finds columns that no option mentions, but whose names suggest that the application's own relay used them to select
+ * rows.
+ */
 final class UnconfiguredColumns {
     private static final String STATUS = "status|state";
     private static final String LISTENER = "listener|subscriber|subscription|consumer|handler";
@@ -56,7 +59,7 @@ final class UnconfiguredColumns {
         return Optional.empty();
     }
 
-    /** Whether its name suggests that the column tells sent rows from others. */
+    /** Whether its name suggests that the column distinguishes sent rows from others. */
     static boolean looksLikeRowState(Column column) {
         return hasWord(column, STATUS) || (column.isBoolean() && hasWord(column, PUBLISHED));
     }

@@ -1,2 +1,2 @@
-/** What the source needs of a database, and what is the same in all. */
+/** The operations that the source requires from a database, and the logic that all databases share. */
 package io.effectivelyonce.source.table;

@@ -8,9 +8,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The rules for the options of other vendors' connectors, which Connect would silently ignore. A key may end in
- * {@code *} for any text; such a pattern covers neither the connector's own options nor keys for which a rule names the
- * whole key.
+ * Holds the rules for options of other vendors' connectors, which Connect would silently ignore. A rule's key may end
+ * in the wildcard {@code *}. A wildcard matches neither the connector's own options nor keys that have an exact rule.
  */
 public final class ForeignOptions {
     /** Finds the problem with a key that a configuration sets. */

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds keys that differ from one of the plugin's by at most two letters. Connect ignores unknown keys, so a misspelt
- * one would leave the default in place without a message.
+ * Detects misspelt keys, which differ from one of the plugin's keys by at most two letters. Connect ignores unknown
+ * keys, so a typo would silently leave the default in effect.
  */
 public final class Misspellings {
     private static final int NEAR = 2;

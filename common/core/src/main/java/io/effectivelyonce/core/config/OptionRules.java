@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The rules between options, such as "requires", "excludes" and "has no effect without", with which every plugin checks
- * a configuration.
+ * Checks a configuration against cross-option rules, such as "requires", "excludes" and "has no effect without". Every
+ * plugin uses this class.
  *
  * <p>A rule is checked as soon as it is stated. Only the first problem of an option is reported, because further
  * problems usually follow from it. So a rule never hides that a value doesn't parse, or that it is an unresolved

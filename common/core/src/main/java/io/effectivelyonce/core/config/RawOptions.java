@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reads keys that have no definition in the plugin, such as Connect's own keys or those of another connector. */
+/** Reads keys that the plugin doesn't define, such as Connect's own keys or those of another connector. */
 public final class RawOptions {
     private RawOptions() {}
 

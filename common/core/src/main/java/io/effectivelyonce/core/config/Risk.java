@@ -9,8 +9,8 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * A possibly wrong result that a plugin rejects, unless the user accepts it by name in {@value #OPTION}. A risk is here
- * only if no other option can express that choice.
+ * A risk of incorrect results that a plugin rejects unless the user lists it in {@value #OPTION}. A risk belongs in
+ * this enum only if no other option can express that choice.
  */
 public enum Risk {
     WORKER_ISOLATION_LEVEL(

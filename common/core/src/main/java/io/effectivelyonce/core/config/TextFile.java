@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 
-/** Decodes the text files that users write. It guesses no encoding: a file in another one is rejected. */
+/** Decodes user-written text files. It never guesses an encoding, and rejects a file with an unsupported one. */
 public final class TextFile {
     /** Says why a file was rejected. It continues a sentence that begins with the name of the file or its option. */
     public static final String NOT_UTF_8 = "is not UTF-8 text; save the file as UTF-8, and not as UTF-16 or ANSI";

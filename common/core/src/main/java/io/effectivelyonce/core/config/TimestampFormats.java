@@ -3,8 +3,8 @@ package io.effectivelyonce.core.config;
 import java.util.Map;
 
 /**
- * Rejects a format in which Kafka's TimestampConverter would shift timestamps. It uses {@code SimpleDateFormat}, whose
- * S is a number of milliseconds and not a fraction of a second.
+ * Rejects a format pattern with which Kafka's TimestampConverter would shift timestamps. That transform uses
+ * {@code SimpleDateFormat}, in which S is a number of milliseconds and not a fraction of a second.
  */
 public final class TimestampFormats {
     private TimestampFormats() {}

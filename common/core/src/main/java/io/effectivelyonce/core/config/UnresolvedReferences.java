@@ -21,7 +21,7 @@ public final class UnresolvedReferences {
     private UnresolvedReferences() {}
 
     /**
-     * The keys whose value contains a reference, each with its error message. The message names the reference, never
+     * The keys whose value contains a reference, each with its error message. The message includes the reference, never
      * the rest of the value.
      *
      * @param ours selects the keys that are checked

@@ -23,7 +23,7 @@ public final class ValidationResult {
     }
 
     /**
-     * Adds a problem to a key; a key without a definition gets a new entry, without its value. The message names the
+     * Adds a problem to a key; a key without a definition gets a new entry, without its value. The message includes the
      * key, because {@code POST /connectors} returns only the messages.
      */
     public void problem(String key, String message) {

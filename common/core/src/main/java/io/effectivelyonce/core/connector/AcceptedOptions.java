@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The part of a configuration that validation checks against the servers.
  *
- * @param values the options, in which each rejected option has its default. They may break rules between options.
+ * @param values the options, in which each rejected option has its default. They may still violate cross-option rules.
  * @param rejected the options that validation has already rejected, and those that a misspelt key probably means
  */
 public record AcceptedOptions(OptionValues values, Set<String> rejected) {

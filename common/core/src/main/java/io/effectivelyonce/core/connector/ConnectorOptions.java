@@ -46,7 +46,7 @@ public abstract class ConnectorOptions {
 
     /**
      * States the rules for Connect's own options. Validation and a worker's task check them. The CLI's tasks don't,
-     * because no worker gives them records.
+     * because no worker delivers records to them.
      */
     protected void checkConnectOptions(Map<String, String> props, OptionRules rules) {}
 
@@ -116,7 +116,7 @@ public abstract class ConnectorOptions {
     /**
      * Reads a configuration.
      *
-     * @throws ConfigException that names the invalid options
+     * @throws ConfigException that lists the invalid options
      */
     public final OptionValues parse(Map<String, String> configured) {
         Map<String, String> props = normalize(configured);

@@ -10,8 +10,8 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Decodes bytes, which come as an array or a buffer, and decimals, which come as a BigDecimal or as a struct of
- * Debezium.
+ * Decodes Connect values that have several representations. Bytes arrive as an array or a buffer, and decimals as a
+ * BigDecimal or a Debezium struct.
  */
 public final class ConnectValues {
     /**
@@ -67,7 +67,10 @@ public final class ConnectValues {
         return field == null ? null : struct.get(field);
     }
 
-    /** Returns the text of a binary id: the usual notation of a UUID for 16 bytes, and otherwise hexadecimal digits. */
+    /**
+     * Returns the string form of a binary ID: the usual notation of a UUID for 16 bytes, and otherwise hexadecimal
+     * digits.
+     */
     public static String idText(byte[] id) {
         if (id.length != 2 * Long.BYTES) {
             return HexFormat.of().formatHex(id);

@@ -3,7 +3,7 @@ package io.effectivelyonce.core.data;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
-/** Calculates with decimals from records, which can have any exponent and any number of digits. */
+/** Performs arithmetic on decimals from records, which can have any exponent and any number of digits. */
 public final class Decimals {
     private Decimals() {}
 

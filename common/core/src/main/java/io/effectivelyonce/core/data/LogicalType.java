@@ -6,9 +6,9 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * The meaning that the name of a schema gives its values. These are the logical types of Connect, and Debezium's types
- * for database columns. A type may come as a number, a string or a struct, depending on the source's options;
- * {@link TimeValues} and {@link ConnectValues} decode them.
+ * The logical type of a value, as identified by its schema name. The constants cover Connect's logical types and
+ * Debezium's types for database columns. A value may arrive as a number, a string or a struct, depending on the
+ * source's options; {@link TimeValues} and {@link ConnectValues} decode them.
  */
 public enum LogicalType {
     DATE("Date", "time.Date", "time.IsoDate", "time.StructuredDate"),

@@ -1,7 +1,7 @@
 package io.effectivelyonce.core.memory;
 
 /**
- * The part of the worker's heap that the running tasks of one plugin share equally. The pool only tells a task its
+ * The part of the worker's heap that the running tasks of one plugin share equally. The pool only computes each task's
  * limit. It never makes a task wait for another, because the other task's server may be down for days.
  *
  * <p>Each plugin keeps its pool in a static field of its own task class. So there is one pool for each plugin, whether

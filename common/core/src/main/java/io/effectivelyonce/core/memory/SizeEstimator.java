@@ -33,7 +33,7 @@ public final class SizeEstimator {
     private static final int SCALAR_JSON = 8;
     private static final int SCHEMA_JSON = 60;
 
-    /** In a heap of 2 GB, the default garbage collector gives whole regions of this size to each large array. */
+    /** In a heap of 2 GB, the default garbage collector allocates whole regions of this size to each large array. */
     private static final int REGION = 1 << 20;
 
     /** Deeper values aren't counted, so that counting works even for a record that has overflowed the stack. */

@@ -1,6 +1,6 @@
 package io.effectivelyonce.core.metrics;
 
-/** Why records wait, in terms that are the same for every server. */
+/** The reason why records are waiting, classified independently of the type of server. */
 public enum WaitCause {
     UNAVAILABLE,
     /** The server responds with an internal error. */

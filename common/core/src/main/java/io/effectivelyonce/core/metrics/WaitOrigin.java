@@ -1,10 +1,10 @@
 package io.effectivelyonce.core.metrics;
 
 /**
- * Which of a task's servers has caused a wait, and how it has responded.
+ * Identifies the server that a task is waiting for, and that server's response.
  *
- * @param code the HTTP status, SMTP reply code, SQLSTATE or MySQL error number. Any other text is replaced by an empty
- *     one, so that nothing of a record or a secret can be stored.
+ * @param code the HTTP status, SMTP reply code, SQLSTATE or MySQL error number. Any other value is replaced by an empty
+ *     string, so that no record data or secret can be stored.
  */
 public record WaitOrigin(Server server, String code) {
     /** These names are stored in the metadata of committed offsets. */

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The options that make a record too old.
+ * The limits that determine whether a record is outside the deduplication window.
  *
  * @param keyWindow how long the endpoint remembers a key; empty if any request may be repeated at any time
- * @param keyWindowName the words for that time in messages
+ * @param keyWindowName how messages refer to that period
  * @param maxAge the limit in {@code max.record.age.ms}
  * @param retention how long the delivery table keeps results; empty if it keeps them forever
  */

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
-/** The part of a validated configuration that says how requests are recorded, limited and retried. */
+/** The part of a validated configuration that specifies how requests are recorded, limited and retried. */
 public abstract class DeliveryConfig {
     /** How long after the task has begun to claim an event its request may still be sent. */
     public static final Duration SEND_WITHIN = Duration.ofSeconds(10);

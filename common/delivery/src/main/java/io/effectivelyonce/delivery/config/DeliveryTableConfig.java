@@ -17,7 +17,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param url JDBC URL of the database
  * @param user empty for the driver's default
  * @param password empty if there is none
- * @param responseFields what is kept of the response to a successful request
+ * @param responseFields the parts of a successful response that are stored
  * @param resendsRejected whether a rejected request is sent again when its record is read again
  */
 public record DeliveryTableConfig(

@@ -17,7 +17,7 @@ import io.effectivelyonce.sink.traits.StoredOptions;
 import java.util.List;
 import java.util.Optional;
 
-/** What the options of the delivery table mean, in the HTTP sink and in the SMTP sink. */
+/** Interprets the delivery table's options, for both the HTTP sink and the SMTP sink. */
 public abstract class DeliveryTraits extends SinkTraits {
     private final boolean hasTable = values.isSet(TABLE);
 

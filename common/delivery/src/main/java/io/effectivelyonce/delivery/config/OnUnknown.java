@@ -1,6 +1,9 @@
 package io.effectivelyonce.delivery.config;
 
-/** What to do with a request without a valid idempotency key if it is unknown whether it was processed. */
+/**
+ * The behaviour for a request that is in doubt (it may or may not have been processed) and has no valid idempotency
+ * key.
+ */
 public enum OnUnknown {
     /** Send it again; it may take effect twice. */
     RESEND,

@@ -13,7 +13,7 @@ import org.apache.kafka.common.config.ConfigDef;
  * The configured meanings of the endpoint's responses. Any other response has the meaning that HTTP defines for its
  * status.
  *
- * @param rules for endpoints that use a status in an unusual way; the first match counts, and the rules take precedence
+ * @param rules for endpoints that use a status in an unusual way; the first match wins, and the rules take precedence
  *     over the two lists
  * @param success statuses that mean that the request was accepted
  * @param retry statuses after which the same request is sent again

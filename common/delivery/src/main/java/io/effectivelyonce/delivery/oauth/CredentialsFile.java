@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 
-/** The file whose entries override the options with credentials. */
+/** A file whose entries override the credential options. */
 public final class CredentialsFile {
     private CredentialsFile() {}
 

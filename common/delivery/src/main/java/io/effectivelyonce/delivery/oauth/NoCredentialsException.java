@@ -2,7 +2,10 @@ package io.effectivelyonce.delivery.oauth;
 
 import io.effectivelyonce.core.metrics.WaitCause;
 
-/** There are no credentials at the moment. The message names the option and the fix, and never contains a secret. */
+/**
+ * Thrown if no credentials are currently available. The message reports the option and the fix, and never contains a
+ * secret.
+ */
 public final class NoCredentialsException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -14,12 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides the current token. A new one is fetched shortly before the current one expires, which is used meanwhile, and
- * once when the endpoint rejects it. There is never more than one request for a token at a time. For one thread, which
- * doesn't wait for the token server.
+ * Provides the current OAuth token. A new token is fetched shortly before the current one expires, and the current one
+ * is used in the meantime. A new token is also fetched once when the endpoint rejects the current one. At most one
+ * token request is in flight. An instance is used by a single thread, which never blocks on the token server.
  *
- * <p>While tokens can't be fetched, or the endpoint rejects even new ones, there are pauses between requests to the
- * token server, which double each time. Otherwise each record would cause such a request.
+ * <p>While tokens can't be fetched, or the endpoint rejects even new ones, requests to the token server back off
+ * exponentially. Otherwise each record would trigger a token request.
  */
 public final class OAuthTokens {
     private static final Logger LOG = LoggerFactory.getLogger(OAuthTokens.class);

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Users, passwords and tokens by the names of their options: from the configuration, or from a file that overrides it
- * and is read again when it changes. {@code toString} shows none of them.
+ * Holds usernames, passwords and tokens, keyed by option name. They come from the configuration, or from a file that
+ * overrides it and is reloaded when it changes. {@code toString} shows none of them.
  */
 public final class Secrets {
     private static final Logger LOG = LoggerFactory.getLogger(Secrets.class);

@@ -21,9 +21,9 @@ import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Fetches a token with client credentials (RFC 6749, section 4.4), or with the grant that the additional fields name,
- * such as a refresh token (section 6). Messages contain only the status of the token server's response and an error
- * code of the standard, never other text of its body.
+ * Fetches a token with client credentials (RFC 6749, section 4.4), or with the grant that the additional fields
+ * specify, such as a refresh token (section 6). Messages contain only the status of the token server's response and a
+ * standard error code, never any other part of the body.
  */
 final class TokenRequest implements OAuthTokens.Server {
     /** Much larger than any response with a token. */

@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides by its timestamp whether a record without a row in the delivery table is too old.
+ * Uses a record's timestamp to decide whether a record without a row in the delivery table is outside the deduplication
+ * window.
  *
- * @param began since when the table records the requests of this consumer
+ * @param began when the table began to record the requests of this consumer
  * @param cutoff the time before which results were deleted
  */
 record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource clock) {
@@ -21,7 +22,7 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
         this(limits, began, cutoff, InstantSource.system());
     }
 
-    /** The events of these attempts that are too old unless they have a row. */
+    /** The events of these attempts that are outside the deduplication window unless they have a row. */
     Map<String, ClaimResponse.TooOld> tooOld(TableWork work) {
         Map<String, ClaimResponse.TooOld> tooOld = new HashMap<>();
         for (TableWork.ClaimRequest request : work.claimRequests()) {

@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The delivery table's answer when a task claims an event: whether the request may be sent. */
+/** The delivery table's response when a task claims an event: whether the request may be sent. */
 public sealed interface ClaimResponse {
 
     /**
      * The attempt is granted.
      *
      * @param attemptNumber its number in the table; 0 without a table
-     * @param tooOld present if the record is sent although it is too old
+     * @param tooOld present if the record is sent although it is outside the deduplication window
      */
     record Given(int attemptNumber, Optional<Doubt> doubt, Optional<TooOld> tooOld, boolean wasRejected)
             implements ClaimResponse {}

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * another attempt's unexpired lease. An attempt is in doubt if its status is {@code unknown}, or it has left the row in
  * {@code sending}.
  *
- * <p>An event is too old if the retention may have deleted its row, so that a missing row proves nothing. The
- * configuration decides whether that prevents sending.
+ * <p>An event is outside the deduplication window if its row may have been deleted after the retention period, so that
+ * a missing row proves nothing. The configuration decides whether that prevents sending.
  */
 final class ClaimStatement {
 
@@ -38,12 +38,13 @@ final class ClaimStatement {
     /**
      * Writes the attempts that can be granted, and returns a row for each. The slots are 1: the table, 2:
      * {@link #IN_DOUBT}, and 3: whether rejected requests are sent again. The parameters are the lease, the consumer,
-     * and an array for each of the four columns of {@code claims}. The constants below name the columns of the result.
+     * and an array for each of the four columns of {@code claims}. The constants below identify the columns of the
+     * result.
      *
      * <ul>
      *   <li>The events are sorted, so that tasks that claim the same events can't cause a deadlock.
      *   <li>An event that is {@code too_old} passes the first WHERE only if it has a row, because the subquery is null
-     *       otherwise. A new row would hide the next time that the event is too old.
+     *       otherwise. A new row would hide from the next attempt that the event is outside the deduplication window.
      *   <li>The stored body, {@code request}, stays only while an attempt is in doubt, so that a corrected template
      *       takes effect.
      *   <li>Subqueries see the rows as they were before the statement, so the last one finds the previous status.
@@ -100,8 +101,8 @@ final class ClaimStatement {
     }
 
     /**
-     * @param before how many parameters precede these, because the caller sends several statements as one text
-     * @param tooOld the events that are too old unless they have a row
+     * @param before how many parameters precede these, because the caller sends several statements as one string
+     * @param tooOld the events that are outside the deduplication window unless they have a row
      */
     void bind(
             PreparedStatement statement,

@@ -10,10 +10,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * One attempt to send a request, for which a task claims the event's row in the delivery table.
  *
- * @param id a new one for each attempt, which the column {@code claim} stores. It is a UUID of version 7 with the
- *     record's timestamp, so that any delivery table can store that
- * @param counts false if its request was not sent. If an earlier attempt is in doubt, the result then takes this
- *     attempt back
+ * @param id a unique ID for each attempt, stored in the column {@code claim}. It is a UUIDv7 that contains the record's
+ *     timestamp, so that any delivery table can store the timestamp
+ * @param counts false if its request was not sent. If an earlier attempt is in doubt, the result then reverts this
+ *     attempt
  * @param restamped whether the record's age is unknown, because it is a {@link RestampedRecord}
  */
 public record DeliveryAttempt(
@@ -43,7 +43,7 @@ public record DeliveryAttempt(
         return request.eventId();
     }
 
-    /** The record's timestamp; empty if it has none, or only that of a queue. */
+    /** The record's timestamp; empty if it has none, or only one that a dead letter queue has assigned. */
     public Optional<Instant> recordTime() {
         return recordTime(id);
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The delivery table, with the operations that each kind of database does differently. */
+/** The delivery table, with the operations that differ between databases. */
 public abstract class DeliveryTable extends PluginTable {
     /** The columns that every format of the table has. */
     static final List<String> COLUMNS = List.of(
@@ -42,7 +42,10 @@ public abstract class DeliveryTable extends PluginTable {
                     + " CASE %4$s WHEN 'unknown' THEN timestamp '1900-01-01 00:00:00' END"
                     + " FROM %6$s WHERE event_id IS NOT NULL GROUP BY event_id";
 
-    /** Gives sent if any row of the event says so. Otherwise it gives unknown, because the event may have been sent. */
+    /**
+     * Returns sent if any row of the event has that status. Otherwise it returns unknown, because the event may have
+     * been sent.
+     */
     private static final String MIGRATED_STATUS =
             "CASE max(CASE lower(concat(status)) WHEN 'sent' THEN 1 END) WHEN 1 THEN 'sent' ELSE 'unknown' END";
 
@@ -180,7 +183,7 @@ public abstract class DeliveryTable extends PluginTable {
      * response: an attempt recognises its row by its ID, and a result that was already written stays unchanged.
      *
      * @param lease how long no other task can claim a request
-     * @param tooOld the events that are too old unless they have a row
+     * @param tooOld the events that are outside the deduplication window unless they have a row
      */
     abstract Written write(
             Connection connection, TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld)

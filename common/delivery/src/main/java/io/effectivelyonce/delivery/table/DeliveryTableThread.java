@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the delivery table. Attempts and results that arrive during a transaction go into the next one together. While
- * the database is unavailable, no attempt is granted, so no request is sent without being recorded.
+ * Writes to the delivery table. Attempts and results that arrive during a transaction are batched into the next one.
+ * While the database is unavailable, no attempt is granted, so no request is sent without being recorded.
  */
 public final class DeliveryTableThread implements RequestStore {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryTableThread.class);

@@ -9,9 +9,10 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 
 /**
- * The store of a sink whose endpoint does nothing until the last step of an attempt, as an SMTP server waits for the
- * final dot. {@link #claim} only reads the table, and {@link #confirm} writes the attempt just before that step. So a
- * crash leaves in doubt only the attempts that have got that far. Used only by the delivery thread.
+ * A request store that defers the claim, for endpoints that do nothing until the last step of an attempt. An SMTP
+ * server, for example, waits for the final dot. {@link #claim} only reads the table, and {@link #confirm} writes the
+ * attempt just before that step. So a crash leaves in doubt only the attempts that have got that far. Used only by the
+ * delivery thread.
  *
  * <p>An attempt that {@link #claim} has granted goes through these states, until {@link #storeResult} ends it in any of
  * them:

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Prepares the delivery table for a new sink whose offsets an operator sets. */
+/** Prepares the delivery table for a new sink that starts mid-topic, at offsets set by an operator. */
 public final class LateStart {
     private static final int CONNECT_SECONDS = 5;
 
@@ -17,7 +17,7 @@ public final class LateStart {
 
     private LateStart() {}
 
-    /** Creates the table if that is allowed, and gives it a row, because a task takes an empty table for a lost one. */
+    /** Creates the table if that is allowed, and inserts a row, because a task treats an empty table as lost state. */
     public static void prepare(DeliveryTableConfig config, String application) {
         DeliveryTable table = DeliveryTable.of(config);
         try (Connection connection =

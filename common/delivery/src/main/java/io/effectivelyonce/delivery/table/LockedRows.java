@@ -67,7 +67,10 @@ abstract class LockedRows {
         return recorded;
     }
 
-    /** A record that is too old gets no new row, by which it would count as known the next time. */
+    /**
+     * A record outside the deduplication window gets no new row, because that row would make it count as known the next
+     * time.
+     */
     private ClaimResponse claim(
             DeliveryAttempt attempt, Duration lease, Optional<ClaimResponse.TooOld> tooOld, boolean resendsRejected)
             throws SQLException {

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The delivery table in MySQL or MariaDB. Their upsert doesn't tell what it did, so rows are locked, and
- * {@link LockedRows} applies the rules.
+ * The delivery table in MySQL or MariaDB. An upsert in these databases doesn't report what it did, so this class locks
+ * the rows, and {@link LockedRows} applies the rules.
  */
 final class MySqlTable extends DeliveryTable {
     /** The key is binary, because collations treat different IDs as equal. Times are in UTC. */
@@ -69,7 +69,7 @@ final class MySqlTable extends DeliveryTable {
                 : Optional.empty();
     }
 
-    /** MySQL gives a user no privileges on the tables that the user creates. */
+    /** MySQL grants a user no privileges on the tables that the user creates. */
     @Override
     Optional<String> privilegeProblemOfNewTable(Connection connection, List<String> privileges) throws SQLException {
         for (String privilege : privileges) {

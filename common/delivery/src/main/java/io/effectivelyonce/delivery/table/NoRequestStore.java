@@ -6,7 +6,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The store of sinks without a delivery table: requests of other tasks and earlier runs aren't known. */
+/**
+ * The request store for sinks without a delivery table. It knows nothing about requests from other tasks or earlier
+ * runs.
+ */
 public final class NoRequestStore implements RequestStore {
     private final AgeCheck ages;
 

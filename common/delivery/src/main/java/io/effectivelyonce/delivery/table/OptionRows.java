@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the {@link StoredOptions} in the delivery table, so that the role needs no further right. The row of a topic
- * has the consumer {@code NAME (options)}, the topic as its event ID, and the text as its request. Its status is
- * {@code not_done}, so that it counts neither as sent nor as in doubt.
+ * Stores the {@link StoredOptions} in the delivery table, so that the role needs no additional privilege. Each topic's
+ * row has the consumer {@code NAME (options)}, the topic as its event ID, and the encoded options as its request. Its
+ * status is {@code not_done}, so that it counts neither as sent nor as in doubt.
  */
 final class OptionRows implements StoredOptions.Store<SQLException> {
     private static final String KEY = " WHERE consumer = ? AND event_id = ?";
@@ -35,7 +35,9 @@ final class OptionRows implements StoredOptions.Store<SQLException> {
         this.consumer = table.config.consumer() + " (options)";
     }
 
-    /** Returns the texts of all topics, in the caller's transaction. The result is empty if there is no table. */
+    /**
+     * Returns the encoded options of all topics, in the caller's transaction. The result is empty if there is no table.
+     */
     Map<String, String> readAll() throws SQLException {
         Map<String, String> texts = new HashMap<>();
         if (table.exists(connection)) {

@@ -4,7 +4,7 @@ import io.effectivelyonce.sink.event.Fingerprint;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** What the queue and the delivery table need to know of the request or email for a record. */
+/** The parts of a record's request or email that the delivery queue and the delivery table need. */
 public interface Request {
     /** Returns the ID under which the delivery table records the request; empty if the sink needs no IDs. */
     String eventId();
@@ -20,7 +20,7 @@ public interface Request {
     /** Returns the record's key, or empty if it has none. Requests with the same key are sent one after the other. */
     Optional<Object> recordKey();
 
-    /** Returns whether the protocol says that a second such request has no second effect. */
+    /** Returns whether the protocol says that repeating the request causes no duplicate side effect. */
     boolean isIdempotent();
 
     /** Returns whether the request has no place for its idempotency key. */

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
  * Records requests before they are sent, and their results afterwards. All callbacks run on the caller's thread.
  *
  * <p>To <em>claim</em> an event is to ask the store for a {@link DeliveryAttempt} to send its request. A granted
- * attempt has a <em>lease</em>, the time during which no other attempt may claim the event. The words in doubt and too
- * old are defined in docs/getting-started/concepts.md#glossary.
+ * attempt has a <em>lease</em>, the time during which no other attempt may claim the event. The terms "in doubt" and
+ * "too old" (outside the deduplication window) are defined in docs/getting-started/concepts.md#glossary.
  */
 public interface RequestStore {
 
@@ -42,8 +42,8 @@ public interface RequestStore {
     default void flush() {}
 
     /**
-     * Returns whether results can be written soon: the store has a database that accepts the login, doesn't hang, and
-     * has been failing for a few seconds at most. Thread-safe.
+     * Returns whether results can be written soon: the store has a database that accepts the credentials, doesn't hang,
+     * and has been failing for a few seconds at most. Thread-safe.
      */
     default boolean isWritable() {
         return false;

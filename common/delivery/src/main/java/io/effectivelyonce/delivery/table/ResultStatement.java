@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Records the results of requests in PostgreSQL. What was or may have been processed is recorded even if its attempt is
- * no longer in the table.
+ * Records the results of requests in PostgreSQL. A request that was or may have been processed is recorded even if its
+ * attempt is no longer in the table.
  */
 final class ResultStatement {
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The rows of some events, read without locks. Attempts that are applied to them get the answers that they would get in
- * the table, and change nothing.
+ * A snapshot of some events' rows, read without locks. An attempt that is applied to the snapshot gets the response
+ * that it would get from the table, but changes nothing.
  */
 final class RowSnapshot extends LockedRows {
     private static final int SERVER_TIME = 8;

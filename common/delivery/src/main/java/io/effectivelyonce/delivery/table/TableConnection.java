@@ -8,7 +8,9 @@ import io.effectivelyonce.sink.EarlierRecords;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** A task's way to the delivery table. Only {@link #cut} may be called on other threads than the one that writes. */
+/**
+ * A task's connection to the delivery table. Only {@link #cut} may be called from threads other than the writer thread.
+ */
 public abstract class TableConnection {
     TableConnection() {}
 

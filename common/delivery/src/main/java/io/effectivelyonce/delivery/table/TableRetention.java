@@ -10,8 +10,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Deletes old results, and knows how far back the table reaches. The cutoff is the {@code updated_at} of a row of the
- * table itself, under the consumer {@code NAME (cutoff)}, so the role needs no right to create or alter tables.
+ * Deletes expired results, and tracks the retention cutoff. The cutoff is stored in the delivery table itself, as the
+ * {@code updated_at} of a row with the consumer {@code NAME (cutoff)}, so the role needs no privilege to create or
+ * alter tables.
  */
 final class TableRetention {
     private static final String CUTOFF = " (cutoff)";

@@ -21,7 +21,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connection to the delivery table, opened when it is needed and again after it was lost. */
+/** The connection to the delivery table, which is opened on demand and reopened if it is lost. */
 final class TableSession extends TableConnection {
     private static final Logger LOG = LoggerFactory.getLogger(TableSession.class);
 

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes results and attempts in one transaction, and answers those who wait for them. */
+/** Writes results and attempts in one transaction, and notifies the callers that are waiting for them. */
 final class TableTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(TableTransaction.class);
 

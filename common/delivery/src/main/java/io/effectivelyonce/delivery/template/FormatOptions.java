@@ -22,7 +22,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The options that give a record its locale, its time zone and its currency. */
+/** The options that determine a record's locale, time zone and currency. */
 public final class FormatOptions {
     static final String LOCALE = "template.locale";
     static final String TIMEZONE = "template.timezone";
@@ -111,7 +111,7 @@ public final class FormatOptions {
         }
     }
 
-    /** Returns the template's text for a record without any value: each placeholder gives its default, or nothing. */
+    /** Returns the template's text for a record without any value: each placeholder yields its default, or nothing. */
     private static String withDefaults(RecordTemplate template) {
         return template.fill(
                 each -> Objects.toString(each.orDefault(SelectedValue.missing()).value(), ""));

@@ -38,8 +38,8 @@ final class FormatSection implements Mustache.Lambda {
     private final Set<Placeholder> tags = new LinkedHashSet<>();
 
     /**
-     * The values of the tags that stand directly in this section, by their texts. If the content is one such text, the
-     * value's type decides how it is read as a time.
+     * The values of the tags that are directly inside this section, keyed by their rendered strings. If the content is
+     * one of these strings, the value's type determines how it is parsed as a date or time.
      */
     private final Map<String, SelectedValue> valuesByText = new HashMap<>();
 
@@ -82,7 +82,7 @@ final class FormatSection implements Mustache.Lambda {
     }
 
     /**
-     * Whether blank content gives an empty text instead of an error, which it does if all tags in it are optional.
+     * Whether blank content yields an empty string instead of an error, which it does if all tags in it are optional.
      * Cents outside of any other formatting section are the exception, because an email would otherwise go out without
      * its amount.
      */

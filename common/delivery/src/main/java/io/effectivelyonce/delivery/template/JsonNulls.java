@@ -6,8 +6,8 @@ import io.effectivelyonce.sink.selector.UnionStructs;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Finds the nulls that arrive as objects: Debezium's JSON with the text {@code null}, and a {@code oneOf} without a
- * branch.
+ * Detects nulls that are represented as objects: a Debezium JSON value that contains {@code null}, and a {@code oneOf}
+ * without a branch.
  */
 final class JsonNulls {
     private JsonNulls() {}

@@ -5,11 +5,14 @@ import java.io.Writer;
 import java.util.function.Consumer;
 
 /**
- * Collects the result of a template, which loops can make far larger than its record. A long result is first only
- * measured and then rendered again, so that one above the limit never takes the memory.
+ * Collects a template's output up to a size limit, because loops can make it far larger than its record. Long output is
+ * first only measured and then rendered again, so that output above the limit is never held in memory.
  */
 public final class LimitedText extends Writer {
-    /** A text is in memory up to four times before it is sent, so a larger one would leave too little to the worker. */
+    /**
+     * The output is held in memory up to four times before it is sent, so a larger result would leave too little memory
+     * for the worker.
+     */
     private static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE / 4);
 
     /** Percent-encoding can make a section's content several times as large. */

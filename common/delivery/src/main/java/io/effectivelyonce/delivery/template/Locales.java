@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads locales as applications store them. */
+/** Parses locales in the forms in which applications store them. */
 final class Locales {
     /**
      * Matches {@code de}, {@code DE}, {@code de-CH}, {@code de_CH} and {@code zh-Hant-TW}, and {@code zh_TW_#Hant},
@@ -30,7 +30,7 @@ final class Locales {
     }
 
     /**
-     * Returns the locale at the start of a text such as {@code de_DE.UTF-8} or {@code de-CH,de;q=0.9}; empty if its
+     * Returns the locale at the start of a string such as {@code de_DE.UTF-8} or {@code de-CH,de;q=0.9}; empty if its
      * language is unknown. Extensions are dropped, because they could choose another currency or time zone.
      */
     static Optional<Locale> parse(String text) {

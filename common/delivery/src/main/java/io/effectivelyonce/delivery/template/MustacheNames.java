@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads the names in Mustache tags as placeholders. It replaces the library's look-up, which calls methods of Java
- * objects.
+ * Resolves the names in Mustache tags as placeholders. It replaces the library's own lookup, which calls methods of
+ * Java objects.
  */
 final class MustacheNames implements Mustache.Collector {
     private final Markup markup;

@@ -4,7 +4,9 @@ import com.samskivert.mustache.Mustache;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Rejects what would otherwise fail with the first record, or reach the reader unfilled. */
+/**
+ * Rejects a template that would otherwise fail on the first record, or reach the recipient with unfilled placeholders.
+ */
 final class MustacheValidator implements Mustache.Visitor {
     private static final int MAX_DEPTH = 500;
     private static final Pattern SECTION_TAG = Pattern.compile("\\{\\{\\s*+[#^$/]");

@@ -20,8 +20,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *
  * <p>In <code>{{#lines}}{{sku}} {{value.currency}}{{/lines}}</code>, each element of {@code lines} is in turn the item,
  * and {@code sku} and {@code value.currency} are inner tags. The name {@code sku} is short, which means that it lacks a
- * root such as {@code value}, so it means a field of the item. The methods get each inner tag twice: {@code innerTag}
- * selects from the record, and {@code itemField} selects the same name from the item.
+ * root such as {@code value}, so it means a field of the item. The methods receive each inner tag in two forms:
+ * {@code innerTag} selects from the record, and {@code itemField} selects the same name from the item.
  *
  * @param found what {@code tag} has selected
  * @param item the object of the innermost section that has one; missing outside of such sections
@@ -117,8 +117,8 @@ record MustacheValue(
     }
 
     /**
-     * What a section repeats for: the elements of a list, and an empty list for null, false and empty text. Any other
-     * value gives an empty {@code Optional}, and its section is written once.
+     * What a section repeats for: the elements of a list, and an empty list for null, false and an empty string. Any
+     * other value yields an empty {@code Optional}, and its section is written once.
      */
     Optional<Iterator<MustacheValue>> elements() {
         boolean isOneOf = found.schema() != null && UnionStructs.isOneOf(found.schema());

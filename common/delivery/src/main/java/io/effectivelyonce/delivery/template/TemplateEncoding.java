@@ -4,7 +4,10 @@ import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import java.util.List;
 
-/** Handles what the encoding of a file leaves in a template, which a tool or a config provider has already decoded. */
+/**
+ * Handles the artefacts that a file's encoding leaves in a template after a tool or a config provider has decoded the
+ * file.
+ */
 public final class TemplateEncoding {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 

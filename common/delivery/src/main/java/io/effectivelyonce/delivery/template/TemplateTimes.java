@@ -20,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the dates and times that templates format. It accepts more forms than {@link EventTimes}, because a time can be
- * shown to a reader without knowing which instant it is.
+ * Reads the dates and times that templates format. It accepts more forms than {@link EventTimes}, because a date or
+ * time can be displayed even if it doesn't identify an instant.
  */
 final class TemplateTimes {
     /** Debezium's ISO dates end in a Z, although they have no zone. */
@@ -35,7 +35,7 @@ final class TemplateTimes {
     /** Such a number can count days or seconds, or be a date such as 20261130. */
     private static final Pattern SHORT_INTEGER = Pattern.compile("-?\\d{1,9}");
 
-    /** A text that {@link #read} rejects. */
+    /** A string that {@link #read} rejects. */
     private static final String NOT_A_TIME = "[]";
 
     private static final int LAST_YEAR = 9999;
@@ -44,7 +44,7 @@ final class TemplateTimes {
 
     /**
      * Returns the text for a list in which Jackson has written a LocalDate or a LocalDateTime. Seconds are left out,
-     * because no format shows them. Any other list gives a string that {@link #read} rejects.
+     * because no format shows them. Any other list yields a string that {@link #read} rejects.
      */
     static String textOf(List<?> parts) {
         if (!parts.stream().allMatch(part -> part instanceof Long || part instanceof Integer)) {

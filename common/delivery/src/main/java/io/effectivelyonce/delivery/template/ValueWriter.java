@@ -55,7 +55,7 @@ public final class ValueWriter {
     private final Function<SinkRecord, String> eventIds;
 
     /**
-     * Stop the task if a name such as {@code key} gives a part of the record although the value has a field of that
+     * Fail the task if a name such as {@code key} selects a part of the record although the value has a field of that
      * name.
      */
     private final ShadowedFieldCheck shadowed;

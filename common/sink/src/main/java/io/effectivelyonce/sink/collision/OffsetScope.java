@@ -3,14 +3,14 @@ package io.effectivelyonce.sink.collision;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Tells which topics have their offsets compared with each other, such as all topics that share a table. */
+/** Defines which topics have their offsets compared with each other, such as all topics that share a table. */
 public sealed interface OffsetScope {
     /** The offsets of all topics are compared, whatever their names are. */
     record AllTopics() implements OffsetScope {}
 
     /**
-     * The offsets of two topics are compared if the function gives the same text for their names after the transforms.
-     * It gives none if the name doesn't determine the target.
+     * The offsets of two topics are compared if the function returns the same string for their names after the
+     * transforms. It returns an empty result if the name doesn't determine the target.
      */
     record ByName(Function<String, Optional<String>> target) implements OffsetScope {
         private static final ByName SAME = new ByName(Optional::of);

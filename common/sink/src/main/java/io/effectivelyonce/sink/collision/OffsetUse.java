@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A sink's use of offsets as IDs or as versions, which is right only while the offsets of no two topics meet.
+ * A sink's use of offsets as IDs or as versions, which is correct only as long as no two topics' offsets overlap.
  *
  * @param option the option that chooses the offsets
- * @param scope tells which topics have their offsets compared with each other, such as those of one table
+ * @param scope defines which topics have their offsets compared with each other, such as those of one table
  * @param harm what happens to topics that collide; it continues a sentence whose subject is those topics
- * @param fix the edit that separates the topics
+ * @param fix the configuration change that separates the topics
  */
 public record OffsetUse(String option, OffsetScope scope, String harm, String fix, Validation validation) {
     /** What validation does with topics that collide. The CLI only warns of those that validation accepts. */
@@ -64,7 +64,7 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String fi
 
     /**
      * Rejects a connector that redrives dead letters if its IDs contain the topic's name. Its routers see the name of
-     * the queue, so they can't give a record the name that it had in the first connector.
+     * the DLQ, so they can't assign a record the name that it had in the first connector.
      */
     public void checkRedrive(Map<String, String> config, OptionRules rules) {
         boolean hasTopicInIds = validation == Validation.REFUSES && scope.equals(OffsetScope.sameName());

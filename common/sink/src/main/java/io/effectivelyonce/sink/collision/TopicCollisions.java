@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds topics that collide in a sink, because their offsets become the same IDs, or versions of the same rows.
- * Validation checks the topics that the options name, and the CLI those that Kafka has. No task stops for a finding,
- * because a running connector is correct as long as the keys or offsets of its topics don't meet.
+ * Detects topics that collide in a sink, because their offsets become the same IDs, or versions of the same rows.
+ * Validation checks the topics listed in the options, and the CLI checks those that exist in Kafka. A finding never
+ * fails a task, because a running connector is correct as long as its topics' keys or offsets don't overlap.
  *
- * <p>A <em>use</em> is an option by which the sink makes IDs or versions from offsets. Its <em>scope</em> divides the
- * topics into groups whose offsets meet, such as the topics of one table. Two topics collide if they are in one group.
- * A scope {@code ByName} groups the topics by the target that their names give after the transforms, and any other
+ * <p>A <em>use</em> is an option that makes the sink derive IDs or versions from offsets. Its <em>scope</em> divides
+ * the topics into groups whose offsets are compared, such as the topics of one table. Two topics collide if they are in
+ * the same group. A {@code ByName} scope groups topics by the target derived from their transformed names. Any other
  * scope has a single group.
  */
 public final class TopicCollisions {

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** Tells what the value of {@code topics.regex} shows about its topics, without asking Kafka. */
+/** Infers what it can about a connector's topics from the value of {@code topics.regex}, without querying Kafka. */
 record TopicPattern(String regex) {
     private static final Pattern INNERMOST_GROUP = Pattern.compile("\\((?:\\?:)?([^()]*)\\)");
     private static final Pattern WILDCARD = Pattern.compile("[*+]|\\\\[dw]|\\[\\w-?\\w");

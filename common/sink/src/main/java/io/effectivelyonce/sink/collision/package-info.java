@@ -1,2 +1,2 @@
-/** Finds topics whose offsets a sink would take for each other, as IDs or as versions. */
+/** Detects topics whose offsets would collide when a sink uses them as IDs or versions. */
 package io.effectivelyonce.sink.collision;

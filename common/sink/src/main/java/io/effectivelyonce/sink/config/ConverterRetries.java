@@ -12,7 +12,7 @@ import org.apache.kafka.connect.sink.SinkTask;
 /**
  * Keeps Connect from dropping a record whose converter or transform fails temporarily, as during a schema registry
  * outage. Even with {@code errors.tolerance=none}, Connect 3 skips the record when its retries run out (KAFKA-18073),
- * and every version skips it if the task stops during a retry. With a dead letter queue, the record goes there.
+ * and every version skips it if the task is stopped during a retry. With a dead letter queue, the record goes there.
  */
 public final class ConverterRetries {
     private static final String OPTION = "errors.retry.timeout";
@@ -48,7 +48,8 @@ public final class ConverterRetries {
                             + converter.get() + ". Set " + ErrorTolerance.QUEUE_OPTIONS + ". On Connect 4, you can"
                             + " instead let the task fail during a schema registry outage:\n" + OPTION + "=0");
         } else if (transform.isPresent() && isConnect3() && !timeout.equals("-1")) {
-            // Few transforms call a server, so a queue, which gives up the order of records, is not required for them.
+            // Few transforms call a server, so a dead letter queue, which sacrifices record order, is not required for
+            // them.
             rules.refuse(
                     OPTION,
                     "must be -1 on Connect 3, which otherwise drops a record without an error if " + transform.get()

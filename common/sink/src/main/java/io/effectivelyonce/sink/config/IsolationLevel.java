@@ -6,8 +6,8 @@ import io.effectivelyonce.core.config.Risk;
 import java.util.Map;
 
 /**
- * Makes a sink state whether it reads the records of aborted transactions. A stock worker gives it those records, and a
- * sink can see neither the worker's setting nor whether a record was aborted.
+ * Requires a sink's configuration to state whether it reads records from aborted transactions. A worker delivers those
+ * records by default, and a sink can see neither the worker's setting nor whether a record was aborted.
  */
 public final class IsolationLevel {
     public static final String OPTION = "consumer.override.isolation.level";

@@ -1,9 +1,9 @@
 package io.effectivelyonce.sink.config;
 
 /**
- * Says who runs a sink's task, and for what. A task in the CLI has the connector's own options, so that it judges a
- * record as the worker's task does. But it gets single records in any order, so it stores no position, and doesn't take
- * their order for a sign of a recreated topic.
+ * Specifies who runs a sink's task, and why. A task in the CLI uses the connector's own options, so that it evaluates a
+ * record exactly as the worker's task does. However, it receives individual records in any order. It therefore stores
+ * no position, and doesn't treat their order as evidence of a recreated topic.
  */
 public enum TaskPurpose {
     /** A worker runs the task, which reads the connector's topics. */

@@ -85,7 +85,7 @@ public final class TransformedTopicNames {
         return allKnown && routers.stream().anyMatch(this::givesOneName);
     }
 
-    /** Returns whether one of Kafka's routers gives a name that depends on the topic from which a record is read. */
+    /** Returns whether one of Kafka's routers produces a name that depends on the topic from which a record is read. */
     public boolean renamesByTopic() {
         List<Transform> known = routers.stream()
                 .filter(router -> router.is(REGEX_ROUTER) || router.is(TIMESTAMP_ROUTER))
@@ -93,7 +93,7 @@ public final class TransformedTopicNames {
         return !known.isEmpty() && known.stream().noneMatch(router -> !router.hasPredicate() && givesOneName(router));
     }
 
-    /** Returns whether the router gives the same name to all topics that reach it. */
+    /** Returns whether the router assigns the same name to all topics that reach it. */
     private boolean givesOneName(Transform router) {
         if (router.is(TIMESTAMP_ROUTER)) {
             return !router.topicFormat().contains(TOPIC);

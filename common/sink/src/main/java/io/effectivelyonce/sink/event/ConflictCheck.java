@@ -29,12 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds two different events with one ID, or two different changes of a key with one version. The target drops the
- * second as a duplicate, and its answer doesn't tell the two cases apart. So this class compares hashes of the records
- * that the task has recently read, and asks no server.
+ * Detects two different events with the same ID, or two different changes to a key with the same version. The target
+ * drops the second as a duplicate, and its response doesn't distinguish a conflict from a true duplicate. This class
+ * therefore compares hashes of the records that the task has recently read, without querying any server.
  *
- * <p>The second record is invalid if this task has applied the first. Any other difference is only a suspicion, because
- * the second may have repaired a rejected record, or a statement or a service has decided about it.
+ * <p>The second record is invalid if this task has applied the first. Any other difference is only a suspected
+ * conflict, because the second record may be a correction of a rejected one, or a statement or a service may have
+ * decided its outcome.
  *
  * @param <E> what a record is converted to
  */
@@ -102,8 +103,9 @@ public final class ConflictCheck<E> implements OutcomeCheck<E> {
     private record Stop(String connector, String position, Contents contents) {}
 
     /**
-     * The findings at which this worker's tasks have stopped. A restarted task has not applied the first record, and
-     * would take the second for a duplicate. Only a stop adds an entry, and stopping there again adds none.
+     * The findings that have failed this worker's tasks. A restarted task has not applied the first record, and would
+     * mistake the second for a duplicate. Only a failure adds an entry, and failing again on the same finding adds
+     * none.
      */
     private static final Map<Stop, String> STOPS = new ConcurrentHashMap<>();
 

@@ -15,9 +15,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Rejects IDs that consist of a record's coordinates and are the same in several partitions, because records of one
- * partition would be taken for those of another. This happens if the IDs contain the topic and a transform gives
- * several topics the same name, or if the IDs leave out the topic or the partition.
+ * Rejects IDs that are built from a record's coordinates but are not unique across partitions, because one partition's
+ * records would be mistaken for another's. This happens if the IDs omit the topic or the partition, or if they contain
+ * the topic and a transform maps several topics to the same name.
  */
 public final class CoordinateIdValidator {
     private static final Set<SelectorRoot> COORDINATES =

@@ -4,7 +4,7 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The hashes by which a duplicate of an event is told from another event with the same ID.
+ * The hashes that distinguish a duplicate from a different event with the same ID.
  *
  * @param type the hash of the header {@code eventType}, or 0 if the record has none
  */

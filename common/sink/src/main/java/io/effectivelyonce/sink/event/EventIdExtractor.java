@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Reads the event ID of a record from one field, or from several that form an ID only together. Only the task thread
+ * Reads the event ID of a record from one field, or from several fields that form a composite ID. Only the task thread
  * uses this class.
  */
 public final class EventIdExtractor {

@@ -10,7 +10,7 @@ import java.util.Date;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads the times in events for {@code event.time.from}. Templates build on it. */
+/** Reads event timestamps for {@code event.time.from}. Templates build on this class. */
 public final class EventTimes {
     private static final Pattern MILLIS = Pattern.compile("-?\\d{1,18}");
 

@@ -9,9 +9,9 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Hashes Connect data to 64 bits. Unlike {@code hashCode()}, it reads the bytes of arrays, leaves schemas out, and
- * gives similar keys different results, so that equal results can be taken for equal values. The hash of a blocked key
- * is stored, so the result for a value must never change.
+ * Hashes Connect data to 64 bits. Unlike {@code hashCode()}, it reads the bytes of arrays, ignores schemas, and
+ * produces different hashes for similar keys, so that equal hashes can be assumed to mean equal values. The hash of a
+ * blocked key is stored, so the result for a value must never change.
  */
 public final class Fingerprint {
     private static final int DEEPEST = 20;

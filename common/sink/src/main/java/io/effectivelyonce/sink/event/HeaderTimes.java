@@ -9,8 +9,9 @@ import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Timestamp;
 
 /**
- * Detects a time that Connect's default header converter has parsed. That converter ignores the Z at the end, and reads
- * the time in the worker's zone. The time isn't corrected, because stored claims and versions depend on it.
+ * Detects a timestamp that Connect's default header converter has parsed. That converter ignores the trailing Z, and
+ * interprets the timestamp in the worker's time zone. The value isn't corrected, because stored claims and versions
+ * depend on it.
  */
 public final class HeaderTimes {
     private HeaderTimes() {}

@@ -14,12 +14,14 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Knows the fields of a value that say how and when an event was captured or delivered. Two duplicates of one event
- * differ in them, as a change and its duplicate in a later snapshot do, so comparisons of contents leave them out,
- * together with the {@link RetryFields}.
+ * Identifies the fields of a value that describe how and when an event was captured or delivered. Duplicates of one
+ * event differ in these fields, for example a change and its copy in a later snapshot. Content comparisons therefore
+ * exclude them, together with the {@link RetryFields}.
  */
 public final class MetadataFields {
-    /** Matches the names that Debezium's {@code add.fields} gives by default, except those that identify the table. */
+    /**
+     * Matches the names that Debezium's {@code add.fields} produces by default, except those that identify the table.
+     */
     private static final Pattern ADDED_BY_DEBEZIUM = Pattern.compile(
             "__(op|transaction_id|(transaction_)?(total|data_collection)_order|source_version|(source_)?"
                     + "(ts_[mun]s|snapshot|sequence|txid|lsn|xmin|server_id|gtid|file|pos|row|thread|query))");
@@ -37,7 +39,7 @@ public final class MetadataFields {
     private static final String DELETE = "d";
     private static final Set<String> OPERATIONS = Set.of("c", "r", "u", DELETE);
 
-    /** Matches the options with which a transform gives even a true duplicate other contents. */
+    /** Matches the options with which a transform produces different contents even for a true duplicate. */
     private static final Pattern ADDS_POSITION_OR_TIME =
             Pattern.compile("transforms\\..*\\.((offset|timestamp)\\.field=.+|add\\.fields=(.*[ ,])?ts_[mun]s.*)");
 

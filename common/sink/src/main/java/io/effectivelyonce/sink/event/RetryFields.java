@@ -20,10 +20,12 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Knows the parts of a record in which a producer's retry may differ from its first attempt: the fields that the user
- * has listed, and the headers that no option of the sink mentions. Between records with one event ID, so may the
- * timestamps that no option mentions: one that a statement or a template reads by name is data, whereas one that is
- * only stored or sent with the whole value may be a {@code sentAt}.
+ * Identifies the parts of a record in which a producer's retry may differ from its first attempt. These are the fields
+ * that the user has listed, and the headers that no option of the sink mentions.
+ *
+ * <p>Records with the same event ID may also differ in timestamps that no option mentions. A timestamp that a statement
+ * or a template reads by name is data, whereas one that is only stored or sent with the whole value may be a
+ * {@code sentAt}.
  */
 public final class RetryFields {
     public static final String OPTION = "duplicates.ignored.fields";
@@ -34,7 +36,7 @@ public final class RetryFields {
     private static final Pattern ISO_TIMESTAMP =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d[\\d:.]*(Z|[+-][\\d:]+)?(\\[.*])?");
 
-    /** Without a schema, only its name tells an epoch timestamp from an amount or an ID. */
+    /** Without a schema, only its name distinguishes an epoch timestamp from an amount or an ID. */
     private static final Pattern NAME_OF_TIMESTAMP =
             Pattern.compile(".*(At|Time|Timestamp)|(?i)(.*_)?(at|ts|time|timestamp)(_ms)?");
 

@@ -10,7 +10,7 @@ public final class TextValidator {
     /**
      * Returns the text if it is valid.
      *
-     * @param what names the text in the message
+     * @param what describes the text in the message
      * @throws RecordException if PostgreSQL would reject it or store something else
      */
     public static String requireValid(String what, String text) {

@@ -14,7 +14,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Hands only the records that {@code when.in} chooses to a sink's converter. */
+/** Passes only the records that match {@code when.in} to a sink's converter. */
 public final class EventFilter<E> implements RecordConverter<E> {
     public static final String FROM = "when.from";
     public static final String IN = "when.in";

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each type of record that is filtered once. That is no warning, because most sinks want only some types;
- * {@link TypeMatcher} detects another spelling of a listed type. Only the task thread uses this class.
+ * Logs each filtered record type once. The message is not a warning, because most sinks handle only some types, and
+ * {@link TypeMatcher} detects a different spelling of a listed type. Only the task thread uses this class.
  */
 public final class FilteredTypeLog {
     private static final Logger LOG = LoggerFactory.getLogger(FilteredTypeLog.class);

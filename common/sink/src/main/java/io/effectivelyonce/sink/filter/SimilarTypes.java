@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells whether two event types are spellings of the same name. */
+/** Detects whether two event types are different spellings of the same name. */
 final class SimilarTypes {
     /** Matches punctuation, unless it belongs to a number such as -1.5, or ends a value such as A+ or C#. */
     private static final Pattern PUNCTUATION = Pattern.compile("(?!(?<=\\d).\\d|^-\\d|[+#-]+$)[\\p{Punct}\\s]");

@@ -12,12 +12,12 @@ import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Chooses records by their type: the options {@code when.from} and {@code when.in}.
+ * Selects records by type, according to the options {@code when.from} and {@code when.in}.
  *
  * @param from where a record carries its type
  * @param fallback where a record carries its type if it has none at {@code from}
  * @param in the types for which the condition holds; empty for all records
- * @param acceptsUntyped whether a record without a type is merely not chosen, instead of being invalid
+ * @param acceptsUntyped whether a record without a type is merely skipped, instead of being invalid
  * @param optionsByType for each type, the options of the connector that list it
  * @param acceptsSimilar whether an unlisted type may resemble one of {@code in}
  */

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads, and finds mistakes in, the options that list types of event: the connector's {@code when.in}, and the inner
- * lists of statements and deletes. A statement sees only the records that {@code when.in} has let through.
+ * Parses and validates the options that list event types: the connector's {@code when.in}, and the nested lists of
+ * statements and deletes. A statement sees only the records that match {@code when.in}.
  */
 public final class TypeLists {
     private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");

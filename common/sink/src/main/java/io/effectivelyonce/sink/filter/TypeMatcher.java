@@ -14,8 +14,9 @@ import java.util.TreeSet;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Matches the types of records against the list in one option. It fails the task if the list has another spelling of a
- * record's type, because all such records would be skipped unnoticed. Only the task thread uses this class.
+ * Matches the types of records against the list in one option. It fails the task if the list contains a different
+ * spelling of a record's type, because all such records would otherwise be silently skipped. Only the task thread uses
+ * this class.
  */
 public final class TypeMatcher {
     private static final int MAX_CACHED_TYPES = 1_000;

@@ -1,2 +1,2 @@
-/** Chooses the events that a sink or a statement handles, by their type. */
+/** Selects the events that a sink or a statement handles, by event type. */
 package io.effectivelyonce.sink.filter;

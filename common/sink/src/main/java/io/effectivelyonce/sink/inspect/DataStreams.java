@@ -3,7 +3,7 @@ package io.effectivelyonce.sink.inspect;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the names that Elasticsearch and OpenSearch give to the indices of a data stream. */
+/** Parses the names that Elasticsearch and OpenSearch assign to the backing indices of a data stream. */
 public final class DataStreams {
 
     private static final Pattern GENERATION = Pattern.compile("-(\\d{6,18})$");

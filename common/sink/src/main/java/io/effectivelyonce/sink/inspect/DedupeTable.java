@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The table in which a sink records events by their ids: the JDBC sink's claims, or the HTTP sink's delivery table. */
+/** The table in which a sink records events by ID: the JDBC sink's claims, or the HTTP sink's delivery table. */
 public interface DedupeTable {
     /** Returns the consumer name under which the sink records events. */
     String consumer();

@@ -14,12 +14,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * The format of the entries in which the Elasticsearch sink remembers the versions of its hard deletes, which the
- * server forgets. All entries are documents of one hidden index, and an entry's external version is that of the newest
- * delete.
+ * The format of the entries in which the Elasticsearch sink stores the versions of its hard deletes, which the server
+ * eventually discards. All entries are documents of one hidden index, and an entry's external version is that of the
+ * newest delete.
  *
- * <p>An entry belongs to one <em>life</em> of an index. The life is an ID in the index's {@code _meta}, which a restore
- * keeps, and which a new index of the same name lacks. Until the sink has recorded a life, it is the index's UUID.
+ * <p>An entry belongs to one <em>life</em>, or incarnation, of an index. A life is identified by an ID in the index's
+ * {@code _meta}, which a restore preserves, and which a new index of the same name lacks. Until the sink has recorded a
+ * life, it is the index's UUID.
  *
  * <p>A copy under another name begins a life of its own, so that its deletes don't affect the original. It still reads
  * the entries of the lives that it has inherited, because it may have replaced the original.
@@ -119,7 +120,7 @@ public final class DeleteEntries {
                         + error.orElse("an incomplete response") + "); check that the connector's user may read it"));
     }
 
-    /** Names an entry for an operator, who may have to remove it. */
+    /** Identifies an entry for an operator, who may have to remove it. */
     public static String describe(String id, long version) {
         return "the entry " + INDEX + "/_doc/" + id + " says that the document was deleted with version " + version;
     }

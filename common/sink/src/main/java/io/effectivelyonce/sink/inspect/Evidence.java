@@ -5,13 +5,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a sink's target shows of one record, with a reason that contains no value of the record.
+ * The evidence that a sink's target has about one record, with a reason that contains no record data.
  *
  * @param at when the sink recorded the event, if it stores that; for {@link Finding#UNCOVERED}, the time of the table's
  *     first row
  * @param protectedUntil when the idempotency key that prevents a duplicate side effect may expire at the service
  * @param claimsBegan when the sink's claims began in the record's partition, if they begin at a later offset
- * @param rejected whether the delivery table shows only that the last attempt was rejected, and nothing of earlier ones
+ * @param rejected whether the delivery table shows only that the last attempt was rejected, and has no information
+ *     about earlier attempts
  */
 public record Evidence(
         Finding finding,

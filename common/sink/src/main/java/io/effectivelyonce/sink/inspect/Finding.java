@@ -1,8 +1,8 @@
 package io.effectivelyonce.sink.inspect;
 
 /**
- * Classifies what a sink's target shows of a record today. The CLI combines this with dead letters, decisions and
- * offsets.
+ * Classifies the evidence that a sink's target currently has about a record. The CLI combines this with dead letters,
+ * decisions and offsets.
  */
 public enum Finding {
     /** The target has the record's claim, delivery or version, so the record would be a duplicate. */
@@ -37,9 +37,9 @@ public enum Finding {
     OVERWRITES,
     /** The sink records nothing, and nothing prevents a duplicate side effect. */
     UNPROTECTED,
-    /** The record is too old for the sink to detect a duplicate, and the sink would skip or reject it. */
+    /** The record is outside the deduplication window, and the sink would skip or reject it. */
     TOO_OLD,
-    /** The record is too old for the sink to detect a duplicate, and would fail the task. */
+    /** The record is outside the deduplication window, and would fail the task. */
     STOPS_TASK;
 
     /** Returns whether the target already has the event or a newer version of it. */

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * What a hold belongs to: a record's original topic, and its key as the converter and the transforms have left it. Only
- * the key's hash is kept, because two keys with the same hash would merely be held together.
+ * Identifies a blocked key: a record's original topic, and its key after the converter and the transforms. Only the
+ * key's hash is stored, because two keys with the same hash would merely be blocked together.
  */
 public record HeldKey(String topic, long hash) {
     /** Returns the key of a record, or empty if the record has none, and so has no order to keep. */

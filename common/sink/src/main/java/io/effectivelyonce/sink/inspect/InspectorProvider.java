@@ -14,7 +14,7 @@ public interface InspectorProvider {
     SinkInspector<?> inspect(Map<String, String> configured);
 
     /**
-     * Returns a configuration that writes to a test's target. None of its options names a server of the given
+     * Returns a configuration that writes to a test's target. None of its options refers to a server of the given
      * configuration, or holds credentials for one. Config providers need not be resolved.
      */
     Map<String, String> redirect(Map<String, String> configured, TestTarget target);

@@ -3,7 +3,9 @@ package io.effectivelyonce.sink.inspect;
 import java.time.Instant;
 import java.util.List;
 
-/** The HTTP requests or emails in a delivery table of which it is unknown whether the service carried them out. */
+/**
+ * The HTTP requests or emails in a delivery table that are in doubt: the service may or may not have processed them.
+ */
 public interface RequestsInDoubt {
     record Request(String eventId, int attempt, Instant since) {}
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.sink.inspect;
 
-/** What the version of a row shows about a record for that row. */
+/** The conclusion that a row's version allows about a record for that row. */
 public sealed interface RowVersion {
     /** The row, or its remembered delete, has this version, which makes the record stale. */
     record Higher(long version) implements RowVersion {}

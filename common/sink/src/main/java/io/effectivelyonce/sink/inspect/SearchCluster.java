@@ -25,7 +25,7 @@ public interface SearchCluster {
     /**
      * Runs a lookup of documents, and repeats it for each half of them if the response is too large.
      *
-     * @param index gives the name of a document's index
+     * @param index returns the name of a document's index
      * @param lookUp sends one request, and handles its response
      */
     static <T> void lookUpInParts(List<T> documents, Function<T, String> index, Consumer<List<T>> lookUp) {

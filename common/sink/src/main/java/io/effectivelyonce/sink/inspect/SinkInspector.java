@@ -29,12 +29,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Tells the CLI what one sink connector would write for a record, and what its target shows of the record. An inspector
- * connects only when it needs the server, and throws a {@code ConnectException} without secrets if that fails. Not
- * thread-safe.
+ * Reports to the CLI what a sink connector would write for a record, and what evidence its target has about the record.
+ * An inspector connects only when it needs the server, and throws a {@code ConnectException} without secrets if that
+ * fails. Not thread-safe.
  *
- * <p>The evidence for a record says whether the target has its effect. A sink implements the protected methods, which
- * get records that are converted already. The CLI calls the final methods, which convert each record as the task does.
+ * <p>The evidence for a record shows whether it has been applied to the target. A sink implements the protected
+ * methods, which receive converted records. The CLI calls the final methods, which convert each record as the task
+ * does.
  *
  * @param <E> the type to which the sink converts a record
  */
@@ -223,7 +224,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
-    /** Returns whether the sink rejects a dead letter because it needs a timestamp that the queue may have replaced. */
+    /** Returns whether the sink rejects a dead letter because it needs a timestamp that the DLQ may have replaced. */
     public final boolean refusesTimestampOf(SinkRecord record) {
         try {
             read(record);
@@ -273,7 +274,10 @@ public abstract class SinkInspector<E> implements AutoCloseable {
                 .toList();
     }
 
-    /** Starts a task for a repair. If it applies too old records, the caller must find those with {@link #lookUp}. */
+    /**
+     * Starts a task for a repair. If it applies records outside the deduplication window, the caller must find those
+     * with {@link #lookUp}.
+     */
     public final DetachedTask startTask(boolean appliesTooOld) {
         Map<String, String> changed = new HashMap<>(props);
         if (appliesTooOld) {
@@ -316,7 +320,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.of(read);
     }
 
-    /** Gives a dead letter the coordinates of its record, if the connector redrives dead letters. */
+    /** Restores a dead letter's original coordinates, if the connector redrives dead letters. */
     private SinkRecord original(SinkRecord record) {
         return RedriveOptions.isEnabled(props) ? DeadLetterConverter.original(record) : record;
     }

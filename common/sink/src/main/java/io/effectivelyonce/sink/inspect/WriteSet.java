@@ -7,7 +7,7 @@ import java.util.Set;
  * The rows, documents or resources that a record writes, each as an object that is only compared for equality.
  *
  * @param touches what the record writes, as far as the sink knows that without reading the user's SQL
- * @param scope the records that this one must not be written after, if they are later
+ * @param scope the records whose order matters: this record must not be written after a later one among them
  * @param version the version that orders the records of a key, or empty if their offsets order them
  * @param deletes whether the record deletes a document, or a row in table mode
  * @param columns the part of its row that a record with a version writes

@@ -60,7 +60,7 @@ public final class ConnectJsonWriter {
     /**
      * Appends the value.
      *
-     * @throws RecordException if part of it can't be written as JSON; the message names the location
+     * @throws RecordException if part of it can't be written as JSON; the message includes the location
      */
     public static void write(Schema schema, Object value, ValueFormat format, JsonGenerator json) {
         write(schema, value, format, format::form, json, Integer.MAX_VALUE);
@@ -245,7 +245,7 @@ public final class ConnectJsonWriter {
     }
 
     private void map(Schema schema, Map<?, ?> map) throws IOException {
-        // The default header converter gives the header {} a schema that has no schema for the keys.
+        // For the header {}, the default header converter infers a schema that has no key schema.
         Schema keys = schema == null ? null : schema.keySchema();
         boolean stringKeys = keys == null ? hasTextKeys(map) : keys.type() == Schema.Type.STRING;
         // an object in JSON without a schema is read as a map too, and must stay an object

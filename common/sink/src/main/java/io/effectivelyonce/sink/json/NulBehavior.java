@@ -14,8 +14,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * What happens to the character NUL in a value, which PostgreSQL can't store. The keys of maps and the names in JSON
- * stay as they are, because two of them could become one.
+ * The handling of the NUL character in a value, which PostgreSQL can't store. Map keys and JSON member names are left
+ * unchanged, because two of them could otherwise become equal.
  */
 public enum NulBehavior {
     /** The value stays as it is, so its record is invalid on PostgreSQL. */

@@ -159,7 +159,7 @@ final class SchemaValueConverter {
         try {
             struct.put(new Field(null, field.index(), field.schema()), value);
         } catch (DataException withoutName) {
-            // This fails too, and names the field.
+            // This fails too, and reports the field.
             struct.put(field, value);
         }
     }

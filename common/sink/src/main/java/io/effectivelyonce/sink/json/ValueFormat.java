@@ -11,8 +11,9 @@ import org.apache.kafka.connect.data.Schema;
  * @param unavailable the placeholder for values that the database did not send
  * @param base64Decimals whether decimals are written as base64 of their digits, as Connect's own converter does,
  *     instead of numbers
- * @param repeatable whether a record must give the same bytes each time and in every version, as under an idempotency
- *     key: maps are written in the order of their keys, decimals keep their exponent, and years after 9999 their sign
+ * @param repeatable whether a record must produce the same bytes each time and in every version, as under an
+ *     idempotency key: maps are written in the order of their keys, decimals keep their exponent, and years after 9999
+ *     keep their sign
  */
 public record ValueFormat(
         boolean compactMaps,

@@ -1,2 +1,2 @@
-/** JSON without loss: a converter that reads it, and a writer for Connect data. */
+/** Lossless JSON: a converter that reads it, and a writer for Connect data. */
 package io.effectivelyonce.sink.json;

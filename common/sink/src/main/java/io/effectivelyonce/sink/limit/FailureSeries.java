@@ -1,8 +1,9 @@
 package io.effectivelyonce.sink.limit;
 
 /**
- * Counts consecutive failures, and learns how many of them leave the in-flight limit unchanged. If a series of 3 has
- * ended without a lower limit, the next series may have 7. This class is not thread-safe.
+ * Counts consecutive failures, and learns how many of them to tolerate before the in-flight limit is lowered. For
+ * example, if a series of 3 failures has ended without a lower limit, the next series may have 7. This class is not
+ * thread-safe.
  */
 final class FailureSeries {
     /** Earlier series never make a longer series than this tolerable. */

@@ -15,8 +15,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Limits the number of records that a task has in flight at its server. A server continues work that its client has
- * given up, so resending the same amount after a timeout would keep the server from ever responding in time.
- * {@link InFlightLimitRules} says when the limit falls and rises. Each task has one limit. This class is thread-safe.
+ * abandoned, so resending the same amount after a timeout would keep the server from ever responding in time.
+ * {@link InFlightLimitRules} defines when the limit decreases and increases. Each task has one limit. This class is
+ * thread-safe.
  */
 public final class InFlightLimit {
     public static final Metric METRIC = Metric.of(

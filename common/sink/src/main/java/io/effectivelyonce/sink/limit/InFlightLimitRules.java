@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Computes the in-flight limit from how requests end. The limit counts the records in all requests that are in flight.
- * It begins at its ceiling, and follows these rules:
+ * Computes the in-flight limit from the results of requests. The limit counts the records in all requests that are in
+ * flight. It begins at its ceiling, and follows these rules:
  *
  * <ol>
  *   <li>Successes raise the limit, the more slowly the closer they come to the timeout. With a timeout of 32 s, a
  *       request of 128 records adds 128 if it takes less than a second, 1 if the server's load has slowed it down, and
  *       otherwise 32.
- *   <li>The limit goes back if requests take as long as before it fell, since the lower limit has then only lowered the
- *       throughput. If requests took 100 ms before and take 50 ms now, the limit goes back to half of the earlier one.
+ *   <li>The limit is raised again if requests take as long as they did before it was lowered, because the lower limit
+ *       has then only reduced throughput. If requests took 100 ms before and take 50 ms now, the limit returns to half
+ *       of its earlier value.
  *   <li>More timeouts than {@link FailureSeries} tolerates make all requests smaller. If the server confirmed 400
  *       records while the failed request was in flight, the limit becomes 200.
  *   <li>A server that is too busy more often than that gets fewer requests, but no smaller ones than it has accepted.
@@ -22,7 +23,7 @@ import java.util.Optional;
  * </ol>
  *
  * <p>For each request that has ended, the caller calls {@link #accepted}, and then {@link #succeeded},
- * {@link #timedOut} or {@link #tooBusy} unless {@link #changes} has risen since the request began. All times are
+ * {@link #timedOut} or {@link #tooBusy} unless {@link #changes} has increased since the request began. All times are
  * nanoseconds. This class is not thread-safe.
  */
 final class InFlightLimitRules {

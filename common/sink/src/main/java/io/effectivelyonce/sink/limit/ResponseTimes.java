@@ -3,8 +3,8 @@ package io.effectivelyonce.sink.limit;
 import java.util.OptionalLong;
 
 /**
- * Judges the time of a successful request by the timeout, which is learned from the requests that time out. While no
- * timeout is known, every request counts as fast. All times are nanoseconds. This class is not thread-safe.
+ * Rates the duration of a successful request relative to the timeout, which is inferred from requests that time out.
+ * While no timeout is known, every request counts as fast. All times are nanoseconds. This class is not thread-safe.
  */
 final class ResponseTimes {
     /** A request is fast if it takes less than the timeout divided by this number. */

@@ -1,2 +1,2 @@
-/** Gives a slow server less work. */
+/** Reduces the load on a slow server. */
 package io.effectivelyonce.sink.limit;

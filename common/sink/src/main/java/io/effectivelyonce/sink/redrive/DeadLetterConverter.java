@@ -38,7 +38,7 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
         }
     }
 
-    /** Returns whether a record is a dead letter whose timestamp may be a queue's. */
+    /** Returns whether a record is a dead letter whose timestamp may have been assigned by a DLQ. */
     public static boolean isRestamped(SinkRecord record) {
         boolean byLastQueue =
                 record instanceof RestampedRecord || record.timestampType() == TimestampType.LOG_APPEND_TIME;
@@ -56,7 +56,7 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
 
     /**
      * Returns a copy of a dead letter with the topic, partition and offset at which the record first failed. The copy
-     * is a {@link RestampedRecord} if its timestamp may be a queue's.
+     * is a {@link RestampedRecord} if its timestamp may have been assigned by a DLQ.
      */
     public static SinkRecord original(SinkRecord record) {
         String source = text(record, "topic");

@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A dead letter whose timestamp may be one that a queue has made. That timestamp is later than the record's own, so it
- * would make an old version win, or give the event a claim of another day. Whatever decides or writes something by a
- * record's timestamp must therefore call {@link #refuseIfRestamped} first.
+ * A dead letter whose timestamp may have been assigned by a dead letter queue (DLQ). That timestamp is later than the
+ * record's own, so it would make an old version win, or put the event's claim on another day. Any code that decides or
+ * writes something based on a record's timestamp must therefore call {@link #refuseIfRestamped} first.
  */
 public final class RestampedRecord extends SinkRecord {
     /** The {@linkplain RecordException#reason reason code} of {@link #timestampError}. */
@@ -44,8 +44,8 @@ public final class RestampedRecord extends SinkRecord {
     }
 
     /**
-     * Returns whether a dead letter can have the timestamp of an earlier queue, which Connect copies to the next one. A
-     * sink that needs the timestamp stops at such a record, but not if the record fails before that check.
+     * Returns whether a dead letter can have the timestamp of an earlier DLQ, which Connect copies to the next one. A
+     * sink that needs the timestamp fails its task on such a record, unless the record fails before that check.
      *
      * @param stages the stage of each failure, as in Connect's headers, the earliest first
      * @param messages the messages of those failures
@@ -66,7 +66,7 @@ public final class RestampedRecord extends SinkRecord {
         }
     }
 
-    /** The error fails the task, because a rejection would only hand the dead letter on to a further queue. */
+    /** The error fails the task, because a rejection would only forward the dead letter to another DLQ. */
     public RecordException timestampError(String use) {
         String position = originalTopic() + ":" + originalKafkaPartition() + ":" + originalKafkaOffset();
         return new RecordException(

@@ -1,2 +1,5 @@
-/** Gives a dead letter the position of its record, and keeps a sink from using a timestamp that the queue has made. */
+/**
+ * Restores a dead letter's original coordinates, and keeps a sink from using a timestamp that the dead letter queue has
+ * assigned.
+ */
 package io.effectivelyonce.sink.redrive;

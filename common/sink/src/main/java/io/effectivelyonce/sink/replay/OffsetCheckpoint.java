@@ -4,14 +4,14 @@ import io.effectivelyonce.sink.ReadPosition;
 import java.time.Instant;
 
 /**
- * What a sink remembers of a partition, and the one rule by which all sinks recognise another topic of the same name: a
- * recreated topic, or one on another cluster. A Kafka record never changes, so <b>a record at an offset that the sink
- * has read past can't be newer than the newest record that the sink had read by then.</b>
+ * A sink's record of how far it has read a partition, with the rule that all sinks use to detect a different topic with
+ * the same name: a recreated topic, or one on another cluster. A Kafka record never changes, so <b>a record at an
+ * offset that the sink has read past can't be newer than the newest record that the sink had read by then.</b>
  *
  * <p>The exception is a record that the sink never saw, because it began later, an operator skipped the record, or a
  * transform dropped it. Its producer's clock may have been ahead. So where the sink may have missed records, a newer
- * record is evidence only if it was also made after the sink had read past its offset. Before such a record stops a
- * task, the task checks the checkpoint: it reads ahead to see whether an old record is still at its end.
+ * record is evidence only if it was also produced after the sink had read past its offset. Before such a record fails a
+ * task, the task verifies the checkpoint: it reads ahead to see whether the checkpoint still ends with an old record.
  *
  * <p>All times are milliseconds since 1970.
  *

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges and reports the records of a sink whose IDs or versions consist of offsets, and that would mistake the events
- * of another topic of the same name for old ones. Each task has one detector, which is thread-safe.
+ * Detects and reports reused offsets, for a sink that derives its IDs or versions from offsets. Such a sink would
+ * mistake the events of a different topic with the same name for old ones. Each task has one detector, which is
+ * thread-safe.
  */
 public final class ReusedOffsetDetector {
     public static final Metric METRIC = Metric.of(
@@ -114,7 +115,7 @@ public final class ReusedOffsetDetector {
      * Returns the error for a stale record whose version is its offset, although no later record of its partition has
      * been written.
      *
-     * @param textKey names the columns of the record's key that hold text, if the target may ignore their case
+     * @param textKey lists the columns of the record's key that hold text, if the target may ignore their case
      */
     public static RecordException movedKey(Optional<String> textKey) {
         String spelling = textKey.map(

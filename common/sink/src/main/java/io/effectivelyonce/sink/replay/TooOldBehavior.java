@@ -5,8 +5,8 @@ import io.effectivelyonce.core.config.OptionGroup;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The choices for a record that is too old. Such a record is older than the claims or other state that the sink has
- * kept, so the sink cannot know whether the record has been applied.
+ * The behaviours for a record that is outside the deduplication window. Such a record is older than the claims or other
+ * state that the sink has kept, so the sink cannot know whether the record has been applied.
  */
 public enum TooOldBehavior {
     /** The task fails at the record. */
@@ -27,7 +27,7 @@ public enum TooOldBehavior {
     /**
      * Adds the option with the default {@code fail}.
      *
-     * @param whatIsTooOld sentences that say which records are too old for this sink
+     * @param whatIsTooOld sentences that say which records are outside the deduplication window for this sink
      */
     public static void define(OptionGroup group, String whatIsTooOld) {
         define(group, "fail", ChoiceValidator.of("fail", "skip", "reject", "apply"), whatIsTooOld);

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the records that a sink has found to be too old, and makes sure that each of them is counted. The sink gives
- * the reason as a clause, such as "the record is 3 days old, and the service keeps keys for 1 day". Each task has one
- * handler, which is thread-safe.
+ * Handles the records that a sink has found to be outside the deduplication window, and ensures that each of them is
+ * counted. The sink supplies the reason as a clause, such as "the record is 3 days old, and the service keeps keys for
+ * 1 day". Each task has one handler, which is thread-safe.
  */
 public final class TooOldRecordHandler {
     public static final Metric METRIC = Metric.of(
@@ -45,7 +45,7 @@ public final class TooOldRecordHandler {
 
     /**
      * Returns a handler with another behavior that counts in the same metric. A sink that has several reasons for a
-     * record to be too old creates one handler for each reason.
+     * record to be outside the deduplication window creates one handler for each reason.
      */
     public TooOldRecordHandler with(TooOldBehavior other) {
         return new TooOldRecordHandler(other, count);
@@ -56,8 +56,8 @@ public final class TooOldRecordHandler {
     }
 
     /**
-     * Returns the error with which a record that is too old is rejected or fails the task, or empty if the record is
-     * skipped or applied. This method neither counts nor logs the record.
+     * Returns the error with which a record outside the deduplication window is rejected or fails the task, or empty if
+     * the record is skipped or applied. This method neither counts nor logs the record.
      */
     public Optional<RecordException> error(String reason) {
         return switch (behavior) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says whether a record is from another topic of the same name than the one that a sink has read, by the rule of
- * {@link OffsetCheckpoint}. {@link #of} decides that for all sinks whose IDs or versions are offsets, and each sink
- * chooses its reaction.
+ * The verdict on whether a record comes from a different topic with the same name as the one that a sink has read, by
+ * the rule in {@link OffsetCheckpoint}. {@link #of} decides this for all sinks whose IDs or versions are offsets, and
+ * each sink chooses how to react.
  */
 public sealed interface TopicVerdict {
 
@@ -29,7 +29,7 @@ public sealed interface TopicVerdict {
     /** The record is from another topic of the same name. */
     record AnotherTopic(String evidence) implements TopicVerdict {}
 
-    /** Returns the most certain verdict that one of the partition's checkpoints gives. */
+    /** Returns the most certain verdict that one of the partition's checkpoints yields. */
     static TopicVerdict of(PendingRecord<?> record, List<OffsetCheckpoint> checkpoints, long now) {
         Long timestamp = record.record().timestamp();
         TopicVerdict verdict = new SameTopic();

@@ -1,2 +1,5 @@
-/** Records that a sink can't judge by what it has stored: those that are too old, and those of a recreated topic. */
+/**
+ * Handles records that a sink's stored state can't deduplicate: records outside the deduplication window, and records
+ * from a recreated topic.
+ */
 package io.effectivelyonce.sink.replay;

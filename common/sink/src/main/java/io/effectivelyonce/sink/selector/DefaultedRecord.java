@@ -14,9 +14,10 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A record in which an optional field equals its schema's default, and which has passed a converter or a transform that
- * may have put the default in place of a null. The task fails if the sink uses that field. {@link Selector} checks what
- * it selects; whatever reads a record's key or value in another way must call {@link #refuseIfDefault}.
+ * A record in which an optional field may be a replaced null: the field equals its schema's default, and the record has
+ * passed through a converter or a transform that may substitute defaults for nulls. The task fails if the sink uses
+ * that field. {@link Selector} checks the values that it selects. Any code that reads a record's key or value in
+ * another way must call {@link #refuseIfDefault}.
  */
 public final class DefaultedRecord extends SinkRecord {
     private final Map<SelectorRoot, String> fixes;

@@ -14,7 +14,7 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Fails the task at a delete that may address another row or document than the one that it means.
+ * Fails the task on a delete that may target the wrong row or document.
  *
  * <p>Unless a table has {@code REPLICA IDENTITY FULL}, PostgreSQL logs only the key of a deleted row, and Debezium
  * fills the other columns with zeros, empty strings or their defaults. The record doesn't show which values are real.

@@ -105,7 +105,7 @@ public enum ForeignPlaceholders {
     }
 
     /**
-     * A placeholder is meant for the sink if it names one of our selectors, or if it is a whole string of SQL. JSON
+     * A placeholder is meant for the sink if it contains one of our selectors, or if it is a whole string of SQL. JSON
      * paths, which begin with a dollar sign, have their own use for such names.
      */
     private boolean isMeantForSink(MatchResult found, String text) {

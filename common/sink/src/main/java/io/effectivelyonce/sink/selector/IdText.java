@@ -9,9 +9,9 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Converts an ID to text. IDs are compared as text, so two different IDs must never become equal. An ID in a header
- * that the header converter has converted ({@code 007} becomes the number 7) is therefore rejected, and so is a type
- * whose values can be written in more than one way.
+ * Converts an ID to a string. IDs are compared as strings, so two different IDs must never become equal. An ID in a
+ * header that the header converter has converted ({@code 007} becomes the number 7) is therefore rejected, and so is a
+ * type whose values can be written in more than one way.
  */
 public final class IdText {
     private IdText() {}

@@ -5,15 +5,15 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Rejects text as an ID or a key if a converter has lost bytes of it, because different keys may then have the same
- * text.
+ * Rejects a string as an ID or a key if a converter has lost some of its bytes, because different keys may then become
+ * the same string.
  *
  * <p>StringConverter and the default header converter replace all bytes that aren't UTF-8 with the character U+FFFD.
  * That character is rejected only in text that they may have decoded. In JSON or Avro it is what the producer wrote, so
- * a table that has it in its primary key can be copied.
+ * a table that has it in its primary key can be replicated.
  *
- * <p>A {@link Selector} says where the value was found: its root is a header, the key or the value, and it may name a
- * field in that.
+ * <p>A {@link Selector} specifies where the value was found: its root is a header, the key or the value, and it may
+ * select a field within that root.
  */
 public final class LostBytes {
     private static final char REPLACEMENT = '\uFFFD';
@@ -39,8 +39,8 @@ public final class LostBytes {
                     + " binary.handling.mode=hex on Debezium's connector. Then republish the events that no other"
                     + " sink has applied");
         }
-        // A small Long or Integer begins with a zero byte. Below 128 it loses no bytes, but it is rejected too, or the
-        // target would keep it under a wrong ID.
+        // A small Long or Integer begins with a zero byte. Below 128 it loses no bytes, but it is rejected too.
+        // Otherwise the target would store it under a wrong ID.
         boolean binaryNumber = text.length() <= Long.BYTES && text.startsWith("\0");
         boolean replaced = text.indexOf(REPLACEMENT) >= 0 && isReplacementFromConverter(from, found, text);
         if (mayComeFromRawBytes(from, found) && (binaryNumber || replaced)) {
@@ -55,8 +55,8 @@ public final class LostBytes {
     }
 
     /**
-     * Returns whether the text's U+FFFD is taken for a converter's work, and not for the producer's. Transforms such as
-     * Cast replace the converter's schema, so control characters count as a sign of binary data with any schema.
+     * Returns whether the text's U+FFFD is assumed to come from a converter, and not from the producer. Transforms such
+     * as Cast replace the converter's schema, so control characters count as a sign of binary data with any schema.
      */
     private static boolean isReplacementFromConverter(Selector from, SelectedValue found, String text) {
         return from.root() == SelectorRoot.HEADER || isOfStringConverter(found) || !hasOnlyTextCharacters(text);

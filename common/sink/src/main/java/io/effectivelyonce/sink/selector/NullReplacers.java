@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.transforms.Transformation;
 
 /**
- * Finds the converters and transforms of a connector that may put a field's default in place of a null. A plugin for
- * which the connector sets {@value #OPTION} to either value does what the user has chosen.
+ * Finds the converters and transforms of a connector that may put a field's default in place of a null. A plugin is
+ * exempt if the connector sets {@value #OPTION} for it, because either value is the user's explicit choice.
  */
 final class NullReplacers {
     private static final String OPTION = "replace.null.with.default";
@@ -54,7 +54,7 @@ final class NullReplacers {
         return fixes;
     }
 
-    /** Returns the fields of the value to which TimestampConverter gives a new schema, which has no default. */
+    /** Returns the fields of the value to which TimestampConverter assigns a new schema, which has no default. */
     static List<String> convertedTimes(Map<String, String> props) {
         return RawOptions.list(props, "transforms").stream()
                 .map(name -> "transforms." + name)

@@ -1,6 +1,6 @@
 package io.effectivelyonce.sink.selector;
 
-/** Explains text that arrives with the quotes of JSON around it, which are easy to overlook. */
+/** Provides a hint for a string that arrives with its JSON quotes still around it, which is easy to overlook. */
 public final class QuotedText {
     private QuotedText() {}
 

@@ -62,12 +62,12 @@ public final class Selector {
         return path;
     }
 
-    /** Returns whether the selector names a field, and not a whole key, value or header. */
+    /** Returns whether the selector refers to a field, and not a whole key, value or header. */
     public boolean isField() {
         return path.size() > (root == SelectorRoot.HEADER ? 1 : 0);
     }
 
-    /** Returns whether the selector names one of these fields of the record's value, or a part of one. */
+    /** Returns whether the selector refers to one of these fields of the record's value, or a part of one. */
     public boolean isWithinValueField(Set<String> names) {
         return root == SelectorRoot.VALUE && isField() && names.contains(path.get(0));
     }
@@ -118,7 +118,7 @@ public final class Selector {
     }
 
     /**
-     * Returns a hint for the message about a missing value. The hint names a field or header with a similar name, or
+     * Returns a hint for the message about a missing value. The hint suggests a field or header with a similar name, or
      * says that the converter has not parsed the record into fields.
      */
     public Optional<String> nearMiss(SinkRecord record, SelectedValue item) {
@@ -174,8 +174,9 @@ public final class Selector {
     }
 
     /**
-     * Rejects a record in which this selector has found nothing only because there are no fields to look in. Whoever
-     * accepts a missing field must call this method, or each field of such a record would count as missing.
+     * Rejects a record in which this selector has found nothing only because there are no fields to look in. Any code
+     * that accepts a missing field must call this method. Otherwise every field of such a record would count as
+     * missing.
      *
      * @throws RecordException if the path leads into something that is neither an object nor null
      */

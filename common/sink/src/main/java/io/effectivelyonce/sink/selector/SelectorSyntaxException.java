@@ -1,6 +1,6 @@
 package io.effectivelyonce.sink.selector;
 
-/** A selector that can't be parsed; the message names the position. */
+/** A selector that can't be parsed; the message includes the position. */
 public final class SelectorSyntaxException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Stops the task if a reserved name, such as {@code timestamp}, is also the name of a field of the record's value, so
+ * Fails the task if a reserved name, such as {@code timestamp}, is also the name of a field of the record's value, so
  * that it is unclear which of the two the user means. This class is thread-safe.
  */
 public final class ShadowedFieldCheck {

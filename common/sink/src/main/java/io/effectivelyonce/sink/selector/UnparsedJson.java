@@ -2,7 +2,10 @@ package io.effectivelyonce.sink.selector;
 
 import java.util.List;
 
-/** Explains JSON that has reached the sink as text or bytes, in which a selector finds no fields. */
+/**
+ * Provides a hint for JSON that has reached the sink unparsed, as a string or bytes, so that a selector finds no fields
+ * in it.
+ */
 final class UnparsedJson {
     private static final String CONVERTER = ".converter=io.effectivelyonce.sink.json.ExactJsonConverter";
     private static final String OPTION = "expand.json.fields";

@@ -20,7 +20,7 @@ import org.apache.kafka.connect.sink.SinkConnector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connector of a sink. It validates the configuration and gives all of it to each task. */
+/** The base class for a sink's connector. It validates the configuration, and passes all of it to each task. */
 public abstract class AbstractSinkConnector extends SinkConnector {
     private static final Logger LOG = LoggerFactory.getLogger(AbstractSinkConnector.class);
 
@@ -78,8 +78,8 @@ public abstract class AbstractSinkConnector extends SinkConnector {
     }
 
     /**
-     * Creates the sink's missing tables or indices for these topics, in which an operator lets it start late. A task
-     * would take their absence for a loss.
+     * Creates the sink's missing tables or indices for these topics, which an operator has told the sink to start
+     * reading mid-topic. A task would otherwise treat their absence as lost state.
      *
      * @throws ConnectException if that isn't possible
      */

@@ -32,7 +32,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /**
- * The task of a sink. The sink supplies a converter and a writer, and {@link StartedSinkTask} runs them.
+ * The base class for a sink's task. The sink supplies a converter and a writer, and {@link StartedSinkTask} runs them.
  *
  * @param <E> what a record is converted to
  */
@@ -175,8 +175,8 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         try {
             started.put(records);
         } finally {
-            // A task that stops at one of these records still commits its offsets. The monitor must see the
-            // records even then, or a gap before them would go unnoticed.
+            // A task that fails on one of these records still commits its offsets. The monitor must see the records
+            // even then. Otherwise a gap before them would go unnoticed.
             if (!wasLookingBack) {
                 monitor.delivered(records, started.untaken(), started.hasPending());
             }

@@ -15,15 +15,14 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * What a task writes about its state into the metadata of a committed offset, such as {@code eo1 WAITING LOCK
- * 1798178400 1798178460}. It can be read from anywhere, also while the sink's server is down. It never contains
- * anything of a record.
+ * The status that a task writes into the metadata of a committed offset, such as {@code eo1 WAITING LOCK 1798178400
+ * 1798178460}. It can be read from anywhere, even while the sink's server is down. It never contains record data.
  *
  * <p>The words are the format, the state, the cause, and the two times in seconds since 1970. The details follow. The
  * CLI of any release may read the text, so its words must not change.
  *
  * @param cause why the task waits, if it does
- * @param since when the task began to wait, or else when it started
+ * @param since when the task began to wait, or its start time if it isn't waiting
  * @param written when the metadata was written, rounded down to minutes, because Connect commits whenever the text
  *     changes
  * @param reading the details about this partition, as in {@code rate=12.50 lost=17-20}

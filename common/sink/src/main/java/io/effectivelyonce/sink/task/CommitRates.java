@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
-/** Measures how fast the committed offset of each partition has risen over about the last minute. */
+/** Measures how fast the committed offset of each partition has advanced over about the last minute. */
 final class CommitRates {
     private static final long WINDOW_NANOS = Duration.ofMinutes(1).toNanos();
 

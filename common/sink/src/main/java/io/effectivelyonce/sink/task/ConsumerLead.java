@@ -14,9 +14,9 @@ import javax.management.ObjectName;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Finds out how far the task's consumer is from the beginning of a partition. Connect gives a task neither its consumer
- * nor Kafka's credentials, so this class reads the consumer's metric {@code records-lead}. The result is empty if the
- * worker doesn't publish that metric in JMX.
+ * Measures how far the task's consumer is from the beginning of a partition. Connect exposes neither the consumer nor
+ * the Kafka credentials to a task, so this class reads the consumer's metric {@code records-lead}. The result is empty
+ * if the worker doesn't publish that metric in JMX.
  */
 final class ConsumerLead implements Function<TopicPartition, OptionalLong> {
     private static final String THREAD = "task-thread-";

@@ -8,8 +8,8 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
- * Finds out from the metrics of the task's consumer how large the records are in Kafka. The records themselves don't
- * show that if a transform has removed most of their contents, such as the envelope of a change event.
+ * Derives the size of the records in Kafka from the metrics of the task's consumer. The records themselves don't show
+ * that if a transform has removed most of their contents, such as the envelope of a change event.
  */
 final class FetchedRecordSize {
     private final String clientId;

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices records that Kafka has removed before the task got them. The consumer goes on at the partition's new
- * beginning, and Connect doesn't tell the task.
+ * Detects records that Kafka deleted before the task could read them. The consumer resumes at the partition's new
+ * beginning, and Connect doesn't notify the task.
  *
  * <p>Compaction, transactions and transforms also leave gaps in the offsets. So a gap counts as a loss only if the
  * oldest offset of the partition is now higher than the start of the gap. If the task doesn't know how far the sink had
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>For example, the last record had the offset 99, the next has 150, and the partition now begins at 150. Then the
  * offsets 100 to 149 are lost. If the partition still begins at 0, the same gap is harmless.
  *
- * <p>Connect doesn't show a partition's oldest offset, so this class computes it from the <em>lead</em>, a metric of
+ * <p>Connect doesn't expose a partition's oldest offset, so this class computes it from the <em>lead</em>, a metric of
  * the consumer: its position minus the oldest offset.
  *
  * <p>Between {@link #open} and {@link #close}, a partition has a {@link PartitionState}, which has one method for each
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Only one order matters: without a commit before the first batch, the start is unknown, and a loss before that
- * batch isn't counted. {@link #open} and {@link #keepPollsShortWhileUnassigned} get Connect to make that commit.
+ * batch isn't counted. {@link #open} and {@link #keepPollsShortWhileUnassigned} cause Connect to make that commit.
  */
 public final class LostRecordDetector {
     public static final Metric METRIC = Metric.of(
@@ -107,8 +107,8 @@ public final class LostRecordDetector {
     private final SinkTaskContext context;
 
     /**
-     * Gives a partition's lead, which is the distance from its oldest offset to the consumer's position. The result is
-     * empty if the consumer doesn't show it.
+     * Returns a partition's lead, which is the distance from its oldest offset to the consumer's position. The result
+     * is empty if the consumer doesn't expose it.
      */
     private final Function<TopicPartition, OptionalLong> leadOf;
 

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Describes the converters and transforms through which a sink reads its IDs and keys, for the {@link StoredOptions}.
- * Of the transforms, only those of the record's key count: most edits of the value's transforms leave the IDs alone,
- * and only records can show the others.
+ * Only transforms of the record's key are included. Most changes to value transforms don't affect the IDs, and the
+ * exceptions can be detected only by comparing real records.
  */
 final class Decoding {
     private static final String CONVERTER = ".converter";

@@ -5,9 +5,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Names options that decide the IDs of events, their versions, or the address of what a sink has stored.
+ * A rule about changes to options that determine event IDs, versions, or the location of a sink's stored state.
  *
- * @param applies tells whether an edit of one of the options does the harm; it is asked only after such an edit
+ * @param applies tests whether a change to one of the options is harmful; it is called only after such a change
  */
 public record EditRule(Harm harm, BooleanSupplier applies, List<String> options) {
     public EditRule(Harm harm, BooleanSupplier applies, String... options) {

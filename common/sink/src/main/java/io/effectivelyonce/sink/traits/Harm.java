@@ -1,6 +1,9 @@
 package io.effectivelyonce.sink.traits;
 
-/** What an edit does to a sink that has already written, and the section of the manual that prevents it. */
+/**
+ * The harm that a configuration change does to a sink that has already written data, and the section of the manual that
+ * explains how to avoid it.
+ */
 public enum Harm {
     OTHER_IDS(
             "the sink can no longer deduplicate earlier events, so any that are redelivered or republished are"

@@ -1,6 +1,6 @@
 package io.effectivelyonce.sink.traits;
 
-/** The sections of the manual that have the steps for an edit. */
+/** The sections of the manual that describe how to make a configuration change safely. */
 public enum Section {
     CHECKS("docs/reference/cli.md#preview"),
     EVENT_ID("docs/guides/changes.md#change-the-event-id"),

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The parts of a server's URL by which two sinks are compared. They must not be printed. No driver parses the URL,
  * because any part of it may be an unresolved reference.
  *
- * @param schema the schema of a table whose name has none
+ * @param schema the schema of a table with an unqualified name
  */
 public record ServerAddress(List<String> hosts, String database, String schema) {
     private static final Pattern CURRENT_SCHEMA = Pattern.compile("[?&]currentSchema=([^&]*)");

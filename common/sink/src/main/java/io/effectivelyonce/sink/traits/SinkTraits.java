@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * What one configuration of a sink means. No method contacts a server. The configuration may be invalid, and its
+ * Interprets one configuration of a sink. No method contacts a server. The configuration may be invalid, and its
  * references may be unresolved. Results may contain secrets.
  */
 public abstract class SinkTraits {
@@ -97,7 +97,7 @@ public abstract class SinkTraits {
         }
     }
 
-    /** Returns whether the sink gives its endpoint an idempotency key. It can fail as {@link #comparesIds} does. */
+    /** Returns whether the sink sends an idempotency key to its endpoint. It can fail as {@link #comparesIds} does. */
     public boolean sendsKeys() {
         return false;
     }

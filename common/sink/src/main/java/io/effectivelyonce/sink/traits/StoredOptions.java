@@ -23,14 +23,14 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /**
  * The options that determine a sink's IDs, keys, versions and target rows. A task stores them in the target before its
- * first write. Later tasks, validation and the CLI compare them with the present ones by the sink's {@link EditRule}s,
- * so that neither an edit nor a copied connector drops or doubles events unnoticed.
+ * first write. Later tasks, validation and the CLI compare them with the current configuration, using the sink's
+ * {@link EditRule}s, so that neither an edit nor a copied connector silently drops or duplicates events.
  *
  * <p>An option is compared only if it is both stored and {@linkplain SinkTraits#storedOptions in use}. It may change if
- * {@code previous.OPTION} has the stored value. The new value is then stored, so the line accepts only that one change,
- * and is harmless in a copy of the file.
+ * {@code previous.OPTION} has the stored value. The new value is then stored, so that setting confirms only that one
+ * change, and is harmless in a copy of the file.
  *
- * <p>The stored text is ASCII without spaces, in the form of a URL's query:
+ * <p>The stored string is ASCII without spaces, in the form of a URL's query:
  * {@code event.id.from=header.id&name=billing}. It contains no secret.
  */
 public final class StoredOptions {

@@ -9,8 +9,8 @@ import java.util.function.Function;
  *
  * @param options the options that decide the names
  * @param format the format for each topic that isn't one of the mapped topics
- * @param ofTopic gives the parts of the qualified name, or empty if the name depends on the record; it throws an
- *     {@link IllegalArgumentException} if the options give no valid name
+ * @param ofTopic returns the parts of the qualified name, or empty if the name depends on the record; it throws an
+ *     {@link IllegalArgumentException} if the options produce no valid name
  */
 public record TargetNames(
         List<String> options,

@@ -1,2 +1,5 @@
-/** What the options of a sink mean. Each sink declares that here, so that the CLI doesn't interpret them again. */
+/**
+ * Describes what a sink's options mean. Each sink declares this itself, so that the CLI doesn't have to reinterpret the
+ * options.
+ */
 package io.effectivelyonce.sink.traits;

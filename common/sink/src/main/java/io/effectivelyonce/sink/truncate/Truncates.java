@@ -12,9 +12,9 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Stops a sink at the truncate of a copied table, until the user has listed it. The sink never empties the copy itself,
- * because a mistaken truncate would then destroy the copy too. The lists are part of the configuration, so they also
- * hold in a replay.
+ * Fails a sink's task on the truncate of a replicated table, until the user has listed that truncate in the
+ * configuration. The sink never empties the replica itself, because an accidental truncate would then destroy the
+ * replica too. The lists are part of the configuration, so they also apply in a replay.
  */
 public final class Truncates {
     public static final Truncates NONE_LISTED = new Truncates(List.of(), List.of());

@@ -1,2 +1,2 @@
-/** Stops a copy of a table at Debezium's event for a truncate. */
+/** Fails the task on Debezium's truncate event for a replicated table. */
 package io.effectivelyonce.sink.truncate;
