@@ -106,7 +106,8 @@ final class ClusterValidator {
     }
 
     /**
-     * Before version 7 each request needs a type of documents. OpenSearch began again at 1, and names its distribution.
+     * Before version 7, each request needs a document type. OpenSearch restarted its numbering at 1, and reports its
+     * distribution.
      */
     private static Optional<String> outdatedVersion(NodeResponse.Response response) {
         return response.json().get("version") instanceof Map<?, ?> version

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Finds out for the CLI whether records were applied. It compares the version of each record with that of the document
+ * Determines for the CLI whether records were applied. It compares the version of each record with that of the document
  * in the index, and also their contents if the versions are equal.
  */
 final class DocumentVersionComparator {
@@ -63,7 +63,7 @@ final class DocumentVersionComparator {
     private final Optional<String> softDeleteField;
 
     /**
-     * @param storingAsSent loads an index into the registry, and gives its definition, or empty if the server may
+     * @param storingAsSent loads an index into the registry, and returns its definition, or empty if the server may
      *     change its documents
      */
     DocumentVersionComparator(
@@ -297,7 +297,7 @@ final class DocumentVersionComparator {
                         + "); check that it is open, and that the connector's user may read it");
             }
         }
-        // The server names the index that it has searched, which for an alias is only the present one.
+        // The server reports the index that it searched, which for an alias is only the current index.
         if (writesOnce && document.get("_index") instanceof String searched && !searched.equals(index)) {
             return new Evidence(
                     Finding.UNPROTECTED,

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Finds the document that a record writes under a version from its producer. */
+/** Determines the document that a record writes with a producer-assigned version. */
 final class VersionedDocuments {
     private final boolean hasVersions;
     private final boolean dropsEqualVersions;

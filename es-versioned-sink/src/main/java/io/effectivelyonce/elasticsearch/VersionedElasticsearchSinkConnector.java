@@ -15,9 +15,9 @@ import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Writes records as documents to Elasticsearch or OpenSearch, each with an external version from the record. So a
- * record that arrives twice, late or out of order never restores an older state of its document: the server rejects it
- * with a version conflict, which counts as success.
+ * Writes records as documents to Elasticsearch or OpenSearch, each with an external version from the record. A record
+ * that arrives twice, late or out of order therefore never restores an older state of its document: the server rejects
+ * it with a version conflict, which counts as success.
  *
  * <p>An offset is committed only after its record has an outcome. While the server is unavailable, writes are retried.
  * An invalid record doesn't affect others and is handled by Connect's {@code errors.tolerance}.

@@ -10,7 +10,7 @@ import io.effectivelyonce.httpcommon.HttpSender;
 import io.effectivelyonce.sink.EarlierRecords;
 import java.time.Duration;
 
-/** The time, the threads, the network and the database of a task. A simulation replaces them. */
+/** Provides a task's clock, threads, network and database, so that a simulation can replace them. */
 public interface Environment {
     /** The real ones. */
     Environment SYSTEM = new Environment() {};

@@ -68,7 +68,10 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
             return new HttpInspector(props, new HttpSinkConfig(props));
         }
 
-        /** Returns the configuration with the addresses and the login of a test's servers in place of the real ones. */
+        /**
+         * Returns the configuration with the addresses and the credentials of a test's servers in place of the real
+         * ones.
+         */
         @Override
         public Map<String, String> redirect(Map<String, String> configured, TestTarget target) {
             Map<String, String> props = target.replaceConnection(
@@ -99,7 +102,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     private final HttpSinkConfig config;
     private final Optional<DeliveryTableInspector> stored;
 
-    /** Says which records are too old if there is no delivery table. */
+    /** Determines which records are outside the deduplication window if there is no delivery table. */
     private final NoRequestStore noTable;
 
     private HttpInspector(Map<String, String> props, HttpSinkConfig config) {

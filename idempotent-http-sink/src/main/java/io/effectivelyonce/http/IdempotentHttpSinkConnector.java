@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Sends each record as one HTTP request, with its event ID as idempotency key, so that a replayed record has no second
- * effect. For endpoints without idempotency keys, a database table records which requests were sent.
+ * Sends each record as one HTTP request, with its event ID as idempotency key, so that a replayed record causes no
+ * duplicate side effect. For endpoints without idempotency keys, a database table records which requests were sent.
  *
  * <p>Guarantees: an offset is committed only after its record has an outcome; during an outage of the endpoint all
  * records wait; an invalid record doesn't affect others and is handled by Connect's {@code errors.tolerance}; records

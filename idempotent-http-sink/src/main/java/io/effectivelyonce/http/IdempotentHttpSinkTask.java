@@ -23,9 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Converts records to requests and hands them to the writer. The endpoint doesn't have to be available at the start.
- */
+/** Converts records to requests and hands them to the writer. The endpoint doesn't have to be available at startup. */
 public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryRequest> {
     /** Token servers normally respond much faster. */
     private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(10);

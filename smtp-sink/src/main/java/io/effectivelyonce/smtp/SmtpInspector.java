@@ -60,7 +60,10 @@ public final class SmtpInspector extends SinkInspector<Mail> {
             return new SmtpInspector(props, new SmtpSinkConfig(props));
         }
 
-        /** The test's server is {@code smtp://HOST:PORT}, or {@code smtps://HOST:PORT} with TLS, and needs no login. */
+        /**
+         * The test's server is {@code smtp://HOST:PORT}, or {@code smtps://HOST:PORT} with TLS, and needs no
+         * credentials.
+         */
         @Override
         public Map<String, String> redirect(Map<String, String> configured, TestTarget target) {
             Matcher server = SERVER.matcher(target.url());

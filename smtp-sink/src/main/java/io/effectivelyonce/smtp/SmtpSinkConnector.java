@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /**
  * Sends each record as one email. SMTP has no idempotency key, so a database table records which emails were sent, and
- * each email is accepted once or is reported as unknown.
+ * each email is accepted once or is reported as in doubt.
  */
 public final class SmtpSinkConnector extends AbstractSinkConnector {
     private final Duration stepTimeout;

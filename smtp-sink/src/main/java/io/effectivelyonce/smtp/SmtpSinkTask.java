@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Converts records to emails and hands them to the writer. The servers don't have to be available at the start. */
+/** Converts records to emails and hands them to the writer. The servers don't have to be available at startup. */
 public final class SmtpSinkTask extends AbstractSinkTask<Mail> {
     private static final MemoryPool MEMORY = MemoryPool.forPlugin();
 

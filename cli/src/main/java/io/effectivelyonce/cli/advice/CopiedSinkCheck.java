@@ -5,8 +5,9 @@ import io.effectivelyonce.cli.sink.Sink;
 import java.util.List;
 
 /**
- * Detects that a file would take the events of a deployed sink, because it has the same consumer group. No task can see
- * that, whereas a task fails by itself if it has the consumer name of another sink.
+ * Detects that a configuration file has the same consumer group as a deployed sink, and would therefore consume some of
+ * that sink's events. No task can detect this. A shared consumer name needs no such check, because it makes the task
+ * fail.
  */
 public final class CopiedSinkCheck {
     private CopiedSinkCheck() {}

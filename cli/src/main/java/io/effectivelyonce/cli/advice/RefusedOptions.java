@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Runs a sink's own validation on a file, to find everything for which Connect would refuse that file. */
+/** Runs a sink's own validation on a configuration file, to find every error for which Connect would reject it. */
 public final class RefusedOptions {
     /**
      * Matches the options for reaching a server and logging in. Their check depends on the machine, because a worker
@@ -42,7 +42,8 @@ public final class RefusedOptions {
     private static List<String> of(Sink file, Set<String> hiddenByConnect) {
         Map<String, Sink.Problem> problems = file.problems(/* withServers= */ false);
         if (file.cluster().usesOperatorCredentials()) {
-            // The operator's login has other privileges than the sink's, so it would find problems that the sink lacks.
+            // The operator's credentials have different privileges from the sink's, so validation would report problems
+            // that the sink doesn't have.
             file.skipped("the server", "with --command-config, the credentials may not be the sink's");
         } else if (writesToServer(file) && validatesOnServer(file)) {
             file.problems(/* withServers= */ true).forEach((option, problem) -> {

@@ -16,7 +16,7 @@ final class SecurityRules {
             "(?i)(?!template\\.).*(password|\\.secrets?|bearer\\.token|api\\.key(\\.value)?"
                     + "|secret_access_key|keystore\\.key|auth\\.user\\.info|\\.authorization)";
 
-    /** These options often hold harmless values, so they count only if the value names a secret. */
+    /** These options often hold harmless values, so they count only if the value mentions a secret. */
     private static final String MIXED_OPTION = ".*sasl\\.jaas\\.config|headers|oauth2\\.client\\.(fields|headers)";
 
     private static final String NAMES_SECRET = "(?is).*(password|secret|token|authorization|api-key)\\s*[=:].*";

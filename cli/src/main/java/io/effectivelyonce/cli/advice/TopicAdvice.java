@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The {@link Rule rules} for the settings of a sink's topics and of its dead letter queue. No fix lets Kafka remove a
- * record earlier than it would have.
+ * The {@link Rule rules} for the settings of a sink's topics and of its dead letter queue. No recommended fix shortens
+ * the time for which Kafka retains a record.
  */
 public final class TopicAdvice {
     /** This is the highest value of {@code dedupe.retention.ms}, which can be raised but not removed. */
@@ -119,7 +119,7 @@ public final class TopicAdvice {
 
     /**
      * Advises a sink that forgets event IDs while its topics still have the records. A connector that redrives dead
-     * letters gets no advice, because it reads a queue, which is meant to keep them forever.
+     * letters gets no advice, because it reads a DLQ, which is meant to keep them forever.
      */
     private Optional<String> retentionOfIds(Settings sink) {
         // Only a delivery table takes -1 for "forever". The JDBC sink's claims need a number.
@@ -168,7 +168,7 @@ public final class TopicAdvice {
                         + " drops such a record if it is unreadable; run " + command);
     }
 
-    /** A larger queue alone doesn't help, because the producer of the dead letters has a separate limit. */
+    /** A higher size limit on the DLQ alone doesn't help, because the dead letter producer has a separate limit. */
     private Optional<String> requestSize(Settings sink) {
         if (queues.isEmpty()) {
             return Optional.empty();

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Names a source whose transactions use the protocol of Kafka 3. Under that protocol, a commit request that arrives
+ * Reports a source that uses the transaction protocol of Kafka 3. Under that protocol, a commit request that arrives
  * late can end the producer's next transaction, and so commit an offset without all of its records (KAFKA-17754). The
- * newer protocol needs both a worker of Kafka 4 and brokers on which it is turned on.
+ * newer protocol needs both a Kafka 4 worker and brokers on which it is enabled.
  */
 public final class TransactionProtocolAdvice {
     private static final Set<ConnectorKind> SOURCES =
@@ -35,7 +35,7 @@ public final class TransactionProtocolAdvice {
         this.cluster = cluster;
     }
 
-    /** Gives no advice if the CLI can't tell that the source uses transactions, or if the servers don't answer. */
+    /** Returns no advice if the CLI can't confirm that the source uses transactions, or if the servers don't answer. */
     public static List<String> of(Connector source, Cluster cluster) {
         if (!SOURCES.contains(source.kind())) {
             return List.of();

@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.ClusterOptions;
 import picocli.CommandLine.Mixin;
 
-/** A subcommand that works on a running pipeline. It has the options that say where Connect and Kafka are. */
+/** A subcommand that operates on a running pipeline. It declares the options for connecting to Connect and Kafka. */
 abstract class AbstractCommand extends ReportingCommand {
     static final String NAME_OR_FILE = "Connector name, or path to its .json or .properties file.";
     static final String ALL_BY_DEFAULT = NAME_OR_FILE + " Default: all.";

@@ -6,8 +6,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * A subcommand that only reads, from any number of connectors. It hides the contents of records unless the operator
- * asks for them.
+ * A read-only subcommand that accepts any number of connectors. It hides the contents of records unless the operator
+ * requests them.
  */
 abstract class AbstractQueryCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * A subcommand that changes one sink, and stores who decided that and why. Without {@code --execute} it only prints its
- * plan.
+ * A subcommand that changes one sink, and records who made the decision and why. Without {@code --execute}, it only
+ * prints its plan.
  */
 abstract class AbstractRepairCommand extends AbstractCommand {
     @Parameters(

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Prints each warning of the log only once. A subcommand may validate a configuration twice, and convert a record both
- * to inspect it and to write it.
+ * Prints each logged warning only once. Warnings can repeat because a subcommand may validate a configuration twice, or
+ * convert a record both to inspect it and to write it.
  */
 final class DistinctWarningsStream extends PrintStream {
     private final Set<String> printed = ConcurrentHashMap.newKeySet();

@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The requests to the search cluster by which {@code move-index} copies and replaces an index. The new index has the
- * UUID of the old one in its {@code _meta}, so that a second run recognises the copy. The steps are {@link #create},
- * {@link #copy} and, if the operator wants it, {@link #replaceOld}.
+ * Sends the requests with which {@code move-index} copies and replaces an index. The new index stores the old index's
+ * UUID in its {@code _meta}, so that a second run recognises the copy. The steps are {@link #create}, {@link #copy}
+ * and, optionally, {@link #replaceOld}.
  *
  * @param from the name of the old index, or an alias of it
  * @param to the name of the new index
@@ -369,7 +369,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         return Optional.of(state).filter(known -> known.path("completed").asBoolean());
     }
 
-    /** Deletes the old index, and gives its name and its aliases to the new one, in one step. */
+    /** Atomically deletes the old index, and moves its name and aliases to the new index. */
     void replaceOld() {
         Map.Entry<String, JsonNode> old = old();
         List<Object> actions = new ArrayList<>(List.of(

@@ -17,7 +17,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds other connectors that may write an index, from the index options of the Elasticsearch and OpenSearch sinks. */
+/**
+ * Finds other connectors that may write to an index, based on the index options of the Elasticsearch and OpenSearch
+ * sinks.
+ */
 final class OtherIndexWriters {
     private static final Set<ConnectorKind> SEARCH_SINKS = Set.of(ELASTICSEARCH_SINK, OTHER_SEARCH_SINK);
     private static final String UNWRAP = "io.debezium.transforms.ExtractNewRecordState";

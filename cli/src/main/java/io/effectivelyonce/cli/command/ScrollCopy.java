@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 /**
- * Copies documents with their versions by scrolling and bulk requests, where the server's {@code _reindex} can't be
+ * Copies documents and their versions with scroll and bulk requests, for servers on which {@code _reindex} can't be
  * used.
  */
 final class ScrollCopy {

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Makes the rows in which {@code trace} shows what became of the selected records in one sink.
+ * Builds the output rows of {@code trace}, which show the outcome of each selected record in one sink.
  *
  * <p>An event has expired if Kafka has removed its record.
  *

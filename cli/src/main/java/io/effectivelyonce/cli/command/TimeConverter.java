@@ -8,8 +8,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses a time such as 6h, 2026-12-01 or beginning. A time of day needs its UTC offset, because a guess could be hours
- * off.
+ * Parses a point in time, such as 6h, 2026-12-01 or beginning. A time of day requires a UTC offset, because a guess
+ * could be hours off.
  */
 final class TimeConverter implements ITypeConverter<Instant> {
 

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads the configuration and password files that the operator names on the command line. */
+/** Reads the configuration and password files that the operator specifies on the command line. */
 public final class ConfigFiles {
     public static final int MAX_BYTES = 4 << 20;
 

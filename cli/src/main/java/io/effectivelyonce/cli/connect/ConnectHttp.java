@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
-/** Sends requests to Connect's REST API, and repeats them while the workers rebalance. */
+/** Sends requests to Connect's REST API, and retries them while the workers rebalance. */
 public final class ConnectHttp {
     /** Connect's text for a request that a worker could not forward to the leader. It doesn't name the address. */
     public static final String LEADER_UNREACHABLE = "IO Error trying to forward REST request";
@@ -55,7 +55,7 @@ public final class ConnectHttp {
     private final Optional<String> authorization;
     private final HttpClient client;
 
-    /** The login, if there is one, is sent by basic authentication and has the form {@code USER:PASSWORD}. */
+    /** The credentials, if any, have the form {@code USER:PASSWORD} and are sent with basic authentication. */
     public ConnectHttp(String address, Optional<String> login, WorkerConfig worker, Optional<Path> authorities) {
         if (!address.matches("https?://([a-zA-Z0-9.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
             throw CommandException.usage("--connect must be like http://HOST:8083; specify credentials with --user");

@@ -29,8 +29,8 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
             "(?m)^(?:Caused by: )?(?:io\\.effectivelyonce\\.[\\w.]+|[\\w.]+\\.(?:Connect|Config|Debezium))Exception: (.*)");
 
     /**
-     * Matches the exception with which Kafka denies a login or access. Its message names at most a topic, a group or a
-     * producer.
+     * Matches the exception with which Kafka denies authentication or authorisation. Its message contains at most a
+     * topic, a group or a producer.
      */
     private static final Pattern DENIAL = Pattern.compile(
             "(?m)^(?:Caused by: )?org\\.apache\\.kafka\\.common\\.errors\\.(\\w*Auth(?:orization|entication)Exception: .*)");
@@ -169,8 +169,8 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     }
 
     /**
-     * Returns the innermost message that is safe to print, unless an outer one names a record. Without any such message
-     * it returns the classes of the exception and of its root cause.
+     * Returns the innermost message that is safe to print, unless an outer message identifies a record. Without any
+     * such message it returns the classes of the exception and of its root cause.
      */
     private static String reasonIn(String trace) {
         Optional<String> reason = WITHOUT_VALUES
@@ -180,14 +180,16 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                 .reduce((outer, inner) -> RecordPosition.namedIn(outer).isPresent() ? outer : inner);
         Matcher denial = DENIAL.matcher(trace);
         if (denial.find()) {
-            // For some requests, only Connect's own exception names the topic.
+            // For some requests, only Connect's own exception mentions the topic.
             return reason.map(outer -> outer.replaceFirst("[.:\\s]*$", ": ")).orElse("") + denial.group(1);
         }
         return reason.orElseGet(() -> trace.split("[:\n]", 2)[0]
                 + StackTraces.rootCause(trace).map(", caused by "::concat).orElse(""));
     }
 
-    /** Returns whether the connector or a task has failed because Kafka refuses its login or one of its requests. */
+    /**
+     * Returns whether the connector or a task has failed because Kafka rejects its credentials or one of its requests.
+     */
     public boolean isDeniedByKafka() {
         return traces().anyMatch(DENIAL.asPredicate());
     }
@@ -203,7 +205,8 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     }
 
     /**
-     * Returns whether a converter or a transform has failed a task. Connect's stack trace names no record in that case.
+     * Returns whether a converter or a transform has failed a task. Connect's stack trace doesn't identify the record
+     * in that case.
      */
     public boolean failedBeforeTheSink() {
         return failedWith(BEFORE_THE_SINK);

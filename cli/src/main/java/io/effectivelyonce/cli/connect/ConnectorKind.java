@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The kinds of connectors that the CLI tells apart. A connector has the first kind whose pattern matches its
- * {@code connector.class}, which is a class's full name, its simple name, or its simple name without "Connector".
+ * The kinds of connectors that the CLI distinguishes. The first kind whose pattern matches {@code connector.class}
+ * applies. That option can be a fully qualified class name, a simple name, or a simple name without "Connector".
  */
 public enum ConnectorKind {
     JDBC_SINK(ours("jdbc", "DedupeJdbcSink")),

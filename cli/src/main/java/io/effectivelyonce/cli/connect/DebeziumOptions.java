@@ -4,7 +4,10 @@ import io.effectivelyonce.core.config.RawOptions;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads options of a Debezium connector with their defaults, because the CLI doesn't have Debezium's definitions. */
+/**
+ * Reads a Debezium connector's options and supplies their defaults, because Debezium's own option definitions aren't
+ * available to the CLI.
+ */
 public record DebeziumOptions(Map<String, String> options) {
     /** Returns the mode in lower case. The default and {@code resume_at_slot} take the snapshots of {@code initial}. */
     public String snapshotMode() {

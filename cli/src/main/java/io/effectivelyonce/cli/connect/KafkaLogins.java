@@ -84,8 +84,8 @@ public final class KafkaLogins {
         chosen.putAll(overrides);
         chosen.keySet().removeIf(IS_INHERITED.negate());
         if (ofOperator.containsKey("security.protocol")) {
-            // Such a file is complete, as Kafka's tools need it. The worker's key store or login handler would spoil
-            // it.
+            // Such a file is self-contained, as Kafka's tools require. Mixing in the worker's key store or login
+            // handler would break it.
             chosen.keySet().removeIf(IS_SECURITY);
         }
         chosen.putAll(ofOperator);
@@ -103,7 +103,7 @@ public final class KafkaLogins {
         return new ClientSettings(settings, origin(prefix, overrides));
     }
 
-    /** Returns where the login comes from, for error messages. */
+    /** Returns where the credentials come from, for error messages. */
     private String origin(String prefix, Map<String, String> overrides) {
         if (ofOperator.keySet().stream().anyMatch(IS_SECURITY)) {
             return "--command-config";

@@ -10,7 +10,8 @@ import org.apache.maven.artifact.versioning.InvalidVersionSpecificationException
 import org.apache.maven.artifact.versioning.VersionRange;
 
 /**
- * Chooses among the installed versions of a plugin as a worker does: the newest that its {@code plugin.version} allows.
+ * Chooses among the installed versions of a plugin as a worker does: it selects the newest version that
+ * {@code plugin.version} allows.
  */
 public final class PluginVersions {
     private PluginVersions() {}

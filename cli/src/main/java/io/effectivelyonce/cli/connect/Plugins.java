@@ -20,7 +20,7 @@ import org.apache.kafka.connect.components.Versioned;
 
 /**
  * Loads converters, transforms and config providers. Kafka's own transforms come from the worker's jars if those were
- * found. Other plugins are sought among the CLI's jars first, and then in the worker's {@code plugin.path}.
+ * found. Other plugins are looked up in the CLI's jars first, and then in the worker's {@code plugin.path}.
  * Thread-safe.
  */
 public final class Plugins {

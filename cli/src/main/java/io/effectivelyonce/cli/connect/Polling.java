@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Repeats a query with pauses until it returns a result or a time limit is over. */
+/** Polls a query until it returns a result or a timeout expires. */
 public final class Polling {
     public static final Duration PAUSE = Duration.ofMillis(200);
 

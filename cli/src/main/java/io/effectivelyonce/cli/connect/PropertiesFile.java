@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Reads properties as Kafka does, which is as ISO 8859-1. It refuses a file whose author has meant something else,
- * because the CLI would otherwise approve of options that a worker never gets.
+ * Reads a properties file as ISO 8859-1, as Kafka does. It rejects a file that this encoding would garble, because the
+ * CLI would otherwise approve option values that a worker never receives.
  */
 final class PropertiesFile {
     /** ISO 8859-1 has no text at these bytes, which UTF-16 uses, and Windows-1252 for signs such as the euro's. */

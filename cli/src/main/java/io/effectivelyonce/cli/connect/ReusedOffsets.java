@@ -4,7 +4,7 @@ import io.effectivelyonce.core.MessageParts;
 
 /**
  * The advice for a sink whose IDs or versions are offsets, after its topic was recreated or has moved to another
- * cluster. The repair depends on what the new topic contains, which only the operator knows, so the advice leads to the
+ * cluster. The repair depends on what the new topic contains, which only the operator knows, so the advice links to the
  * runbook.
  */
 public final class ReusedOffsets {

@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The reason for which a source's producer could not write a record.
+ * The reason why a source's producer could not write a record.
  *
- * @param reason Kafka's exception with its message, which names sizes, times and topics, but no key or value
+ * @param reason Kafka's exception with its message, which can contain sizes, times and topics, but no key or value
  */
 public record SendFailure(Kind kind, String reason) {
     private static final String KAFKA = "org\\.apache\\.kafka\\.common\\.(?:errors\\.)?";
@@ -16,7 +16,7 @@ public record SendFailure(Kind kind, String reason) {
     /** Unlike a value in a message, a cause follows a frame, or one of Kafka's exceptions, which may have no frames. */
     private static final String BEFORE_CAUSE = "(?m)(?:\\A|^(?:\t|Caused by: " + KAFKA + ").*\\RCaused by: )";
 
-    /** If Connect creates the topics, only its own exception names an illegal one. */
+    /** If Connect creates the topics, only its own exception identifies an illegal topic name. */
     private static final Pattern TOPIC = Pattern.compile("\\A\\S+: Error while attempting to \\S+ topic\\S* ('.*')");
 
     /** The known failures. If a stack trace matches several, the first one counts. */

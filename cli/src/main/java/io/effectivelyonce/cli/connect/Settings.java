@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The CLI's reader of a connector's options, and of its worker's. It resolves references, and asks a sink of this
- * project for the defaults, the aliases and the meaning of its options.
+ * Reads the options of a connector and of its worker, and resolves config provider references. For this project's
+ * sinks, it obtains the defaults, aliases and meaning of the options from the sink's own code.
  */
 public final class Settings {
     private final Connector connector;

@@ -18,10 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.config.types.Password;
 
-/**
- * Derives the database login of a source connector, which is Debezium or the polling outbox source, from the
- * connector's configuration.
- */
+/** Derives the database credentials of a Debezium connector or the polling outbox source from its configuration. */
 public final class SourceDatabase {
     /** Maps Debezium's options below {@code database.ssl} to the names that the MySQL drivers have for them. */
     private static final Map<String, String> MYSQL_TLS = Map.of(
@@ -52,7 +49,10 @@ public final class SourceDatabase {
         };
     }
 
-    /** Returns whether the source's login depends on a plugin, and so on the jars and the identity of a machine. */
+    /**
+     * Returns whether the source's authentication depends on a plugin, and so on the jars and the identity of a
+     * machine.
+     */
     public static boolean usesPlugin(Connector source, ConnectionConfig login) {
         String url = login.url();
         return driverOptions(source.config()).containsKey(CONNECTION_FACTORY)

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the stack traces that Connect keeps of a failed task and of a dead letter. */
+/** Parses the stack traces that Connect stores for failed tasks and dead letters. */
 public final class StackTraces {
     /** Matches the class of a cause in a stack trace. It follows a frame, which a value in a message doesn't. */
     private static final Pattern CAUSE =

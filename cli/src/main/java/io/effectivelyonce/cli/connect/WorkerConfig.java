@@ -23,7 +23,7 @@ import org.apache.kafka.common.config.provider.ConfigProvider;
  * and the config providers.
  */
 public final class WorkerConfig {
-    /** Matches the options in which a connector gives an address or a login to one of its Kafka clients. */
+    /** Matches the options with which a connector sets the address or credentials of one of its Kafka clients. */
     private static final Pattern KAFKA_LOGIN =
             Pattern.compile("(.*\\.)?(consumer|producer|admin)\\.(override\\.)?(bootstrap|security|sasl|ssl)\\..*");
 
@@ -67,7 +67,7 @@ public final class WorkerConfig {
         }
     }
 
-    /** Gives the worker Connect's default header converter, unless it has one. */
+    /** Applies Connect's default header converter, unless the worker specifies one. */
     public void assumeDefaultHeaderConverter() {
         props.putIfAbsent("header.converter", "org.apache.kafka.connect.storage.SimpleHeaderConverter");
     }
@@ -128,8 +128,9 @@ public final class WorkerConfig {
     }
 
     /**
-     * Replaces references such as {@code ${env:PASSWORD}}, as the worker would. The result lacks a connector's Kafka
-     * logins, because no plugin needs them here, and {@link KafkaLogins} resolves only the login that it uses.
+     * Replaces references such as {@code ${env:PASSWORD}}, as the worker would. The result omits a connector's Kafka
+     * credentials, because no plugin needs them here, and {@link KafkaLogins} resolves only the credentials that it
+     * uses.
      */
     public synchronized Map<String, String> resolve(Map<String, String> config) {
         Map<String, String> needed = new HashMap<>(config);

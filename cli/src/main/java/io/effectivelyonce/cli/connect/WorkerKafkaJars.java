@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Loads Kafka's transforms, predicates and converters from a worker's own jars. They need the {@code ConfigDef} of
- * their Kafka version, which their interfaces mention, so these interfaces are loaded again too and are called through
- * a proxy. The record classes are shared.
+ * Loads Kafka's transforms, predicates and converters from a worker's own jars. These plugins need the
+ * {@code ConfigDef} of their own Kafka version. Because their interfaces refer to that class, the interfaces are also
+ * loaded from the worker's jars, and are called through a proxy. The record classes are shared with the CLI.
  */
 final class WorkerKafkaJars {
 

@@ -22,10 +22,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Delivers the records of a file to a sink's real task, one by one, and then once more under new offsets. Nothing is
- * written unless every line can be read and the configuration is valid for the target.
+ * Delivers the records of a file to a sink's real task one at a time, and then redelivers them at new offsets. Nothing
+ * is written unless every line can be parsed and the configuration is valid for the target.
  *
- * @param sink a sink whose configuration names the test's target
+ * @param sink a sink whose configuration points to the test's target
  * @param timeout how long to wait for the outcome of each record
  */
 public record ConnectorTester(Sink sink, Duration timeout, Report report) {

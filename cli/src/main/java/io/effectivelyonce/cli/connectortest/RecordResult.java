@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * The outcome of one record of a test, and the outcome of its second delivery.
  *
  * @param problem why the event was not applied, although the sink has not rejected it
- * @param repetition why the sink took the second delivery for a new event, if it did
+ * @param repetition why the sink treated the second delivery as a new event, if it did
  */
 record RecordResult(
         TestRecord record,

@@ -16,7 +16,9 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads a JSON Lines file of records as a whole, so that a bad line is refused before anything is written. */
+/**
+ * Parses a whole JSON Lines file of records up front, so that an invalid line is rejected before anything is written.
+ */
 final class RecordsFile {
     private final Path file;
     private final Sink sink;

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the records of a test that lose their effect because the target already has them, or because another event has
- * their idempotency key. The task itself rejects another event with the ID or the version of an earlier line.
+ * Finds test records that would not be applied, because the target already has them or because another event has the
+ * same idempotency key. A different event that reuses the ID or version of an earlier line is rejected by the task
+ * itself.
  */
 final class SharedIdCheck {
     private record Line(int number, InspectedRecord record) {}

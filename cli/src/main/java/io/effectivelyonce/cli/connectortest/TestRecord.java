@@ -8,8 +8,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * The record that one line of a test's file describes.
  *
  * @param record the record as a consumer would read it
- * @param retry the same record at an offset after all records of the file, as a producer's retry would leave it
- * @param expected the outcome that the line's field expect states
+ * @param retry the same record at an offset after all records of the file, as a producer's retry would produce it
+ * @param expected the outcome specified by the line's {@code expect} field
  */
 record TestRecord(
         int line,

@@ -21,7 +21,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 
 /**
- * A record of a dead letter queue.
+ * A record in a dead letter queue (DLQ).
  *
  * @param original the record as the connector read it, with its original topic, partition and offset
  * @param reason the error without any values, so that it is equal for all records that failed in the same way
@@ -39,13 +39,13 @@ public record DeadLetter(
 
     private static final String PREFIX = "__connect.errors.";
 
-    /** Matches the beginning of a sink's error message that names an event ID, which is group 1. */
+    /** Matches the beginning of a sink's error message that contains an event ID, which is group 1. */
     private static final Pattern EVENT =
             Pattern.compile("(?s)^" + MessageParts.EVENT + "(?!" + MessageParts.WITHOUT_ID + ": )(.*?): ");
 
     /**
-     * Parses a record of the DLQ. Returns empty if the record lacks the headers in which Connect names the original
-     * record.
+     * Parses a record of the DLQ. Returns empty if the record lacks the headers in which Connect identifies the
+     * original record.
      */
     static Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> queued) {
         return RecordPosition.parse(
@@ -62,7 +62,7 @@ public record DeadLetter(
             RecordPosition position, ConsumerRecord<byte[], byte[]> queued) {
         ConsumerRecord<byte[], byte[]> original =
                 position.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued));
-        // A queue can replace a record's timestamp with the time at which the dead letter was written.
+        // A DLQ can replace a record's timestamp with the time at which the dead letter was written.
         boolean restamped = queued.timestampType() == TimestampType.LOG_APPEND_TIME
                 || RestampedRecord.mayBeFromEarlierQueue(
                         headers(queued, "stage"), headers(queued, "exception.message"));

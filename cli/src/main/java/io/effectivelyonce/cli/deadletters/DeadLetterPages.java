@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the contents of dead letters from their queue again, a few megabytes at a time. */
+/** Rereads the contents of dead letters from the DLQ, a few megabytes at a time. */
 public final class DeadLetterPages {
 
     /** Kafka sends about this much of a partition at once, so seeking past fewer bytes would gain nothing. */

@@ -16,8 +16,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The dead letters of a connector. A record that has failed several times counts once, with its last reason. Only a
- * {@link Rejection} is kept of each, with which {@link DeadLetterPages} reads its contents.
+ * The dead letters of a connector. A record that has failed several times counts once, with its latest reason. Only a
+ * {@link Rejection} is kept in memory for each record, and {@link DeadLetterPages} uses it to read the contents.
  */
 public final class DeadLetterQueue {
     /** This is the memory for one dead letter, without its event ID and its reason. */
@@ -33,7 +33,7 @@ public final class DeadLetterQueue {
 
     private final Set<String> wanted = new HashSet<>();
 
-    /** The wanted dead letters have a limit of their own, so that a few can be chosen from a queue of any length. */
+    /** The wanted dead letters have a limit of their own, so that a few can be chosen from a DLQ of any length. */
     private final MemoryLimit wantedLimit;
 
     private final MemoryLimit othersLimit;
@@ -46,7 +46,7 @@ public final class DeadLetterQueue {
     private long withoutHeaders;
     private boolean whole = true;
 
-    /** Creates an empty queue. */
+    /** Creates an instance with no dead letters. */
     public DeadLetterQueue(String connector) {
         this.connector = connector;
         this.wantedLimit =
@@ -57,7 +57,7 @@ public final class DeadLetterQueue {
                         + " from the DLQ, which is irreversible");
     }
 
-    /** Reads the sink's queue, if it has one, and notes the dead letters whose original record is wanted. */
+    /** Reads the sink's DLQ, if it has one, and notes the dead letters whose original record is wanted. */
     public static DeadLetterQueue read(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         DeadLetterQueue queue = new DeadLetterQueue(sink.name());
         List<OffsetRange> ranges = ranges(sink);
@@ -66,10 +66,7 @@ public final class DeadLetterQueue {
         return queue;
     }
 
-    /**
-     * Returns the offsets that each partition of the sink's dead letter queue has now, or none if the sink has no
-     * queue.
-     */
+    /** Returns the offsets that each partition of the sink's DLQ has now, or none if the sink has no DLQ. */
     public static List<OffsetRange> ranges(Sink sink) {
         return sink.reader().ranges(topic(sink).stream().toList());
     }
@@ -145,7 +142,7 @@ public final class DeadLetterQueue {
     }
 
     /**
-     * Refuses a queue that was too long to keep in memory, because a record without a known dead letter might then have
+     * Fails if the DLQ was too large to keep in memory, because a record without a known dead letter might then have
      * one.
      */
     public void requireWhole() {

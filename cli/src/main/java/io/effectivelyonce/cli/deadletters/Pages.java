@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** Splits a list of records that are yet to be read into pages, each of which fits into memory. */
+/** Splits a list of unread records into pages that each fit in memory. */
 public final class Pages {
     private static final int MAX_BYTES = 4 << 20;
     private static final int MAX_RECORDS = 2_000;

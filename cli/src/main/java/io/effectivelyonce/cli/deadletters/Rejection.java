@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
  * A summary of all dead letters of one record.
  *
  * @param original the position of the record in its topic
- * @param queuedAt the position of the last dead letter in the DLQ. Only this shows its age, because its timestamp is
- *     the record's
- * @param bytes about how much memory the last dead letter takes when it is read
- * @param eventId the event ID that the sink read, if the error message names it
- * @param doubt the strongest sign in any of the dead letters that the service has carried out the request
+ * @param queuedAt the position of the last dead letter in the DLQ. This is the only indication of its age, because it
+ *     has the original record's timestamp
+ * @param bytes approximately how much memory the last dead letter takes when it is read
+ * @param eventId the event ID that the sink read, if the error message contains it
+ * @param doubt the strongest indication in any of the dead letters that the service has processed the request
  */
 public record Rejection(
         RecordPosition original,

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Something that an operator did about a record: a write, a dismissal, a skip or a replay. The decision is stored
- * before it is carried out and again when it is finished, so that an interrupted run of the CLI leaves a trace.
+ * An action that an operator took on a record: a write, a dismissal, a skip or a replay. The decision is stored before
+ * it is carried out and again when it is finished, so that an interrupted CLI run can be detected.
  *
  * @param key the decision's unique record key in its topic
  * @param recordFingerprint the record's {@link DeadLetter#fingerprint}; empty for a request in doubt, of which only the
@@ -23,7 +23,7 @@ import java.util.UUID;
  * @param consumerName the name under which the sink recorded events at that time
  * @param claimedAt the time of the claim that a dismissal wrote or that {@code reapply} removed
  * @param queueEnds the end offsets of the dead letter queue at that time, which show whether a dead letter is newer
- *     than the decision. A stop has the sink's committed offsets here
+ *     than the decision. For a stop, this holds the sink's committed offsets instead
  * @param removed the lost offsets, if the decision is about a loss and not about one record
  * @param reason the error with which the sink rejected the record when the CLI wrote it
  */

@@ -27,8 +27,8 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * The compacted topic that keeps a connector's decisions: {@code QUEUE.resolved}, or {@code connect-NAME.resolved}
- * while the connector has no dead letter queue. The CLI writes no other topic.
+ * The compacted topic that stores a connector's decisions: {@code QUEUE.resolved}, or {@code connect-NAME.resolved}
+ * while the connector has no dead letter queue. The CLI writes to no other topic.
  */
 public final class DecisionTopic implements AutoCloseable {
 

@@ -13,14 +13,15 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * The decisions about the records of one connector, the oldest first. A fingerprint names a record by its position and
+ * The decisions about the records of one connector, oldest first. A fingerprint identifies a record by its position and
  * a checksum; see {@link DeadLetter#fingerprint}.
  *
  * <p>A decision records what an operator did about a record with the CLI, such as dismissing it, skipping it, or
  * writing it to the sink's target. It is stored before it is carried out, and again as finished afterwards.
  *
  * <p>A {@link Rejection} summarises a record's dead letters. A <em>failed write</em>, of the kind {@code REJECTED},
- * records that the sink rejected a record when the CLI wrote it. It has no effect and leaves no dead letter.
+ * records that the sink rejected a record when the CLI wrote it. It changes nothing in the target and produces no dead
+ * letter.
  */
 public final class Decisions {
 
@@ -81,7 +82,7 @@ public final class Decisions {
         return readError.or(() -> skipsReadError);
     }
 
-    /** Describes what a check leaves out, because the decisions of a sink without a queue can't be read. */
+    /** Describes what a check leaves out, because the decisions of a sink without a DLQ can't be read. */
     public Optional<String> uncheckedSkips() {
         return skipsReadError.map(why -> "its skipped records and earlier losses, because " + why);
     }

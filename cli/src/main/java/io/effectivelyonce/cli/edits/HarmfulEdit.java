@@ -6,10 +6,10 @@ import io.effectivelyonce.sink.traits.Section;
 import java.util.List;
 
 /**
- * One line of a report.
+ * A harmful configuration edit, which is printed as one line of a report.
  *
  * @param options the options that differ
- * @param edit names those options, with their values unless those can hold a secret
+ * @param edit lists those options, with their values unless a value may contain a secret
  */
 public record HarmfulEdit(List<String> options, String edit, String consequence, Section section) {
 

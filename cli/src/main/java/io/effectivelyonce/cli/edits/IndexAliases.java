@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Recognises an edit that only names the same index in another way, by an alias. Only the server knows that. */
+/** Detects an edit that merely refers to the same index by an alias. This requires a request to the server. */
 final class IndexAliases {
     private IndexAliases() {}
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.ConfigException;
 
-/** The harmful edits that the options of two sinks show by themselves, by the rules that the sink declares. */
+/** Finds the harmful edits that are evident from two sinks' options alone, using the rules that the sink declares. */
 public final class OptionEdits {
     private final Map<Harm, List<String>> optionsByHarm = new EnumMap<>(Harm.class);
     private final List<HarmfulEdit> edits = new ArrayList<>();

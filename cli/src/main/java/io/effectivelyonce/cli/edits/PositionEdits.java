@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The edits after which a sink reads past records, or leaves records unread. They are found by comparing the offsets at
- * which both sinks would continue, so an edit stops being harmful when the operator has set the offsets.
+ * Finds the edits that would make a sink reread or skip records. It compares the offsets at which the two
+ * configurations would resume, so an edit is no longer harmful once the operator has set the offsets.
  */
 record PositionEdits(Sink before, Sink after) {
 

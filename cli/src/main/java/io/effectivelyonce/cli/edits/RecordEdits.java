@@ -28,13 +28,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The edits that are mostly harmless, so that only records can show a harmful one: those of converters and transforms,
- * and another address of the sink's server. They are tried on the latest records of each partition. Each method
- * {@code optionsOf…} returns the edited options of one kind. Only if there are any does the caller ask the matching
- * method {@code of…} for the harmful edits.
+ * Checks the edits that are usually harmless, and whose harm only real records can reveal: changes to converters, to
+ * transforms and to the address of the sink's server. The edits are tested on the latest records of each partition.
+ * Each {@code optionsOf…} method returns the edited options of one kind. The caller invokes the matching {@code of…}
+ * method, which returns the harmful edits, only if there are such options.
  *
- * <p>A server <em>knows</em> a record if it has the record's event ID or version, or a newer version. An edit that the
- * records can't show to be harmless is returned too, as <em>unchecked</em>.
+ * <p>A server <em>knows</em> a record if it has the record's event ID or version, or a newer version. If the records
+ * can't prove an edit harmless, it is also returned, as <em>unchecked</em>.
  *
  * @param before the sink with its configuration before the edit
  * @param after the sink with the edited configuration
@@ -73,7 +73,7 @@ record RecordEdits(Sink before, Sink after) {
         if (before.traits().comparesIds() && after.traits().comparesIds()) {
             found.addAll(compare(Harm.OTHER_IDS, "event ID", records, RecordInspector::id));
         }
-        // A write names its table or index too, so an edit of that name would make every key look changed.
+        // A write also includes its table or index, so renaming the target would make every key look changed.
         if (writesRowsOrDocuments && keepsTablesOrIndexes()) {
             String part = before.writesIndex() ? "document ID or index" : "key or table";
             found.addAll(compare(Harm.OTHER_KEY, part, records, ofWrites(WriteSet::touches)));
@@ -134,8 +134,8 @@ record RecordEdits(Sink before, Sink after) {
 
     /**
      * Returns whether the edit only repairs a sink that has never accepted a record. A sink that was deployed with the
-     * wrong converter has written nothing, and no record would suit both converters. The topics' first records tell
-     * that from a sink whose producer has changed its format.
+     * wrong converter has written nothing, and no record would suit both converters. The topics' first records
+     * distinguish this case from a sink whose producer has changed its format.
      */
     private boolean repairsNewSink(List<ConsumerRecord<byte[], byte[]>> recent, Reading reading) {
         return reading.acceptsAny(after, recent)

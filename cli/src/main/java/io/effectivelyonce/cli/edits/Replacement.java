@@ -15,7 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 
-/** A connector's file, and the deployed connector that it would replace. */
+/** A connector's configuration file, paired with the deployed connector that it would replace. */
 public record Replacement(Connector deployed, Sink file) {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
 
@@ -101,7 +101,7 @@ public record Replacement(Connector deployed, Sink file) {
                         : List.of(HarmfulEdit.withValues(Harm.KEYS_FOR_UNKNOWN_REQUESTS, options, before, after)));
     }
 
-    /** A queue that has never had a dead letter leaves nothing behind. */
+    /** A DLQ that has never had a dead letter leaves nothing behind. */
     private static List<HarmfulEdit> ofQueue(Sink before, Sink after) {
         return DeadLetterQueue.ranges(before).stream().anyMatch(range -> range.until() > 0)
                 ? List.of(HarmfulEdit.withValues(Harm.OTHER_QUEUE, List.of(QUEUE), before, after))

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Asks the sinks' own code for the table or index of a topic, because many formats can give the same name. */
+/**
+ * Determines the table or index of a topic by calling the sinks' own code, because different name formats can produce
+ * the same name.
+ */
 final class Targets {
 
-    /** This name stands for whatever name a transform gives a topic, and for a hidden topic. */
+    /** A placeholder for any name that a transform assigns to a topic, and for a hidden topic. */
     private static final String ANY_TOPIC = "any_topic";
 
     private Targets() {}

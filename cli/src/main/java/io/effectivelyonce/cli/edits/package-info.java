@@ -1,6 +1,6 @@
 /**
- * Finds the differences between two configurations of a sink that can repeat, drop or strand events without an error.
- * Four rules decide which those are: other IDs of events, another source of versions, another address of what is
- * stored, and another position in the topics.
+ * Finds the differences between two configurations of a sink that can silently repeat, drop or strand events. Four
+ * kinds of change are harmful: to the event IDs, to the version source, to the location of the stored state, and to the
+ * position in the topics.
  */
 package io.effectivelyonce.cli.edits;

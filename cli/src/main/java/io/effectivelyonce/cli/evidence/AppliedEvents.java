@@ -18,12 +18,14 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The part of a {@link TopicScan} that serves the records of blocked keys. An applied event has the place of its first
- * record, so neither a duplicate of an earlier event is later, nor a corrected event under the blocking record's ID.
+ * Finds later records on behalf of a {@link TopicScan} for the records of blocked keys. An applied event is ordered by
+ * its first record. Therefore neither a duplicate of an earlier event nor a corrected event with the blocking record's
+ * ID counts as later.
  *
- * <p>The main scan can't decide that. It reads forwards from a candidate, judges each record by itself, and stops at
- * the first later one. Whether a record is the first of its event depends on the records before the candidate, and on
- * other partitions. This class reads those only if it has found an applied record, which a blocked key rarely has.
+ * <p>The main scan can't decide that. It reads forwards from a candidate, evaluates each record in isolation, and stops
+ * at the first later one. Whether a record is the first of its event depends on the records before the candidate, and
+ * on other partitions. This class reads those records only if it has found an applied record, which a blocked key
+ * rarely has.
  */
 final class AppliedEvents {
     private record KeyInPartition(Object key, TopicPartition partition) {

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A record that is about to be written, with the records among which the write would be out of order.
+ * A record that is about to be written, together with the records that would make the write out of order.
  *
- * @param overtaking is present if an earlier record of the key is still open, and says so
+ * @param overtaking the explanation, if an earlier record of the key is still open
  * @param lostColumns the columns that would never arrive, because the record is stale; see {@link LostColumns}
  */
 public record AssessedWrite(
@@ -21,7 +21,7 @@ public record AssessedWrite(
         return new AssessedWrite(record, LaterRecords.none(Optional.empty()), Optional.empty());
     }
 
-    /** Gives the results of a search their values back, which the search doesn't keep. */
+    /** Restores the record values in the results of a search, which doesn't keep them. */
     static List<AssessedWrite> withValues(List<AssessedWrite> found, List<Assessment> added) {
         return IntStream.range(0, found.size())
                 .mapToObj(index -> found.get(index).withValueOf(added.get(index)))

@@ -10,17 +10,17 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * What became of a record, with the evidence for that conclusion. Every command judges records in the same stages, each
- * of which returns an immutable value:
+ * The outcome of a record, with the evidence for that conclusion. Every command assesses records in the same stages,
+ * each of which returns an immutable value:
  *
  * <ol>
- *   <li>{@link SinkEvidence} gathers the {@link RecordEvidence}, which has facts and no conclusion.
+ *   <li>{@link SinkEvidence} gathers the {@link RecordEvidence}, which contains only facts.
  *   <li>{@link SharedIdComparison} compares the record with others of its event ID, and returns its assessment.
  *   <li>{@link LaterRecordSearch} revises the assessment if a later record has replaced or deleted the document. Before
  *       a write, the search returns an {@link AssessedWrite}, which {@link WriteEffect} requires.
  * </ol>
  *
- * @param isComparedWithFirst whether the record was compared with an earlier one that can have made its claim
+ * @param isComparedWithFirst whether the record was compared with an earlier record that may have written its claim
  */
 public record Assessment(RecordEvidence evidence, Judgement judgement, boolean isComparedWithFirst) {
 

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** A record for which {@link LaterRecordSearch} seeks a later record, with what it has found so far. */
+/** A record for which {@link LaterRecordSearch} is looking for a later record, with the results so far. */
 final class Candidate {
     /** Every record has this name. */
     static final Object ANY_KEY = new Object();

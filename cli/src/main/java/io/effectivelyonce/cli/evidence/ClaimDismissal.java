@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the dismissal that wrote an event's claim, which then stands for no effect. The match depends on the dismissal:
+ * Finds the dismissal that wrote an event's claim, in which case the claim doesn't mean that the event was applied. How
+ * a claim is matched depends on the dismissal:
  *
  * <ul>
- *   <li>A finished one has stored the exact time of its claim.
- *   <li>An interrupted one may have written its claim up to {@link #MAX_DISMISSAL_TIME} after its decision.
- *   <li>A finished one of version 0.2.0 {@code lacksDetails}, and has only the time of its decision. If that is
- *       12:00:00, a claim is certainly its own up to 12:00:02, and possibly up to 12:01:00.
+ *   <li>A finished dismissal has stored the exact time of its claim.
+ *   <li>An interrupted dismissal may have written its claim up to {@link #MAX_DISMISSAL_TIME} after its decision.
+ *   <li>A finished dismissal from version 0.2.0 {@code lacksDetails}, and has only the time of its decision. If that is
+ *       12:00:00, a claim certainly belongs to it up to 12:00:02, and possibly up to 12:01:00.
  * </ul>
  */
 final class ClaimDismissal {

@@ -31,12 +31,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * The configurations that a sink had before its present one, as far as the workers' config topic still has them. They
- * are the only evidence that a record without a claim was filtered, or that a delivery table is older than its rows.
+ * A sink's previous configurations, as far as the workers' config topic still retains them. They are the only evidence
+ * that a record without a claim was filtered, or that a delivery table is older than its rows.
  *
  * <p>A {@link Finding} says what the sink's target shows of a record. The sink has <em>committed past</em> a record if
  * its committed offset is above the record's. An edit is <em>harmful</em> if one of the sink's rules for changed
- * options names it, as for a change of the versions' source.
+ * options reports it, for example a change of the version source.
  */
 final class ConfigHistory {
     /** Tasks may go on for this long with a configuration that was replaced. */

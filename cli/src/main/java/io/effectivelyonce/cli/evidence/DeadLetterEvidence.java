@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Assesses dead letters in memory that doesn't grow with their bytes. A command keeps only the {@link Rejection} of
- * each, and every method here reads the contents from the DLQ again. Without any dead letter, the target is not
+ * Assesses dead letters with memory use that is independent of their size. A command keeps only the {@link Rejection}
+ * of each, and every method here rereads the contents from the DLQ. If there are no dead letters, the target is not
  * contacted.
  */
 public record DeadLetterEvidence(SinkEvidence sink, TopicReader reader) {
     /**
-     * Gives the action the assessment of each wanted dead letter of the DLQ, open or not. A record whose state depends
-     * on later records comes out of order, and without its value.
+     * Passes the assessment of each wanted dead letter, open or not, to the action. A record whose state depends on
+     * later records comes out of order, and without its value.
      */
     public void assess(Consumer<Assessment> action) {
         LaterRecordSearch search = LaterRecordSearch.withoutWriting(sink);

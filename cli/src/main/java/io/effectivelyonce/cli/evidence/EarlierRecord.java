@@ -5,11 +5,11 @@ import io.effectivelyonce.cli.evidence.WriteEffect.Writer;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 
 /**
- * What {@code skip} does with an uncommitted record before the skipped one. The new offset lies past that record too,
- * so the record must first get the outcome that the worker's task would give it.
+ * What {@code skip} does with an uncommitted record that precedes the skipped record. The new offset is past that
+ * record too, so it must first receive the same outcome as it would from the worker's task.
  */
 public enum EarlierRecord {
-    /** The record has its outcome already, or the sink would commit past it without an effect. */
+    /** The record already has an outcome, or the sink would commit past it without applying it. */
     NOTHING_TO_WRITE(""),
     WRITE(""),
     UNREADABLE("this machine can't read it; if the worker can, give the CLI the worker's converters and their servers."

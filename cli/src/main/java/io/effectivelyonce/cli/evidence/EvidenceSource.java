@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * The questions that {@link SinkEvidence} asks of a sink's topics, target and connector. Tests implement it with a
- * simulated sink.
+ * The queries that {@link SinkEvidence} runs against a sink's topics, target and connector. Tests implement this
+ * interface with a simulated sink.
  */
 interface EvidenceSource {
 

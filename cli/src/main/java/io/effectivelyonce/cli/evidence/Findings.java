@@ -4,7 +4,10 @@ import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Sorts the findings, which say what a sink's target shows of a record, into the groups that several rules share. */
+/**
+ * Groups the findings, which describe a record's state in a sink's target, into the categories that several rules
+ * share.
+ */
 final class Findings {
     private Findings() {}
 
@@ -13,10 +16,7 @@ final class Findings {
         return finding == Finding.NOT_APPLIED || finding == Finding.UNCOVERED;
     }
 
-    /**
-     * The sink has nothing to prevent a duplicate side effect, or the record is too old for it to recognise a
-     * duplicate.
-     */
+    /** The sink has nothing to prevent a duplicate side effect, or the record is outside the deduplication window. */
     static boolean cannotRecogniseDuplicate(Finding finding) {
         return finding == Finding.UNPROTECTED || finding == Finding.TOO_OLD || finding == Finding.STOPS_TASK;
     }

@@ -17,8 +17,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Judges the records of a period. If a record owes its claim to a record that hasn't been read, this class searches the
- * topics for that first record, because only their values can tell a duplicate from a different event with the same ID.
+ * Assesses the records of a period. If a record's claim was written for a record that hasn't been read, this class
+ * searches the topics for that first record. Only a comparison of their values can distinguish a duplicate from a
+ * different event with the same ID.
  */
 public final class FirstRecordSearch {
     /** Most records get their claim within this time, so the search reads older records only if it has to. */
@@ -38,7 +39,7 @@ public final class FirstRecordSearch {
         this.since = since;
     }
 
-    /** Gives the action the assessment of each record in the ranges. The action must not read from Kafka. */
+    /** Passes the assessment of each record in the ranges to the action. The action must not read from Kafka. */
     public void read(List<OffsetRange> period, Consumer<Assessment> action) {
         evidence.readPostponing(period, this::postpone, action);
         if (postponed.isEmpty()) {

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Reads the records that belong to the rows of held records, a few megabytes at a time. A record comes from its dead
- * letter, or from its topic if the dead letter is gone or still on its way.
+ * Reads the records that the rows of {@code held_records} refer to, a few megabytes at a time. Each record is read from
+ * its dead letter, or from its topic if the dead letter is gone or hasn't arrived yet.
  */
 public final class HeldRecordReader {
 
@@ -86,7 +86,7 @@ public final class HeldRecordReader {
                 rows.stream().flatMap(row -> deadLettersOf(row).stream()).toList();
         DeadLetterPages.read(reader, queued)
                 .forEach(page -> add(page.stream().map(DeadLetter::original).toList(), found));
-        // The topic also has the timestamp that a queue with LogAppendTime has replaced.
+        // The topic also has the timestamp that a DLQ with LogAppendTime has replaced.
         List<HeldRecord> incomplete = rows.stream()
                 .filter(row -> !found.containsKey(row)
                         || RecordPosition.isRestamped(found.get(row).raw()))

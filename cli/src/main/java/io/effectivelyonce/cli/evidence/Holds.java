@@ -19,9 +19,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The rows of the records that hold their keys, as they were at one moment. These rows say which records wait and in
- * which order. Their dead letters only carry their bytes. {@link KeySequences} adds rows for the other open records of
- * their keys.
+ * A snapshot of the {@code held_records} rows, which block their keys. The rows determine which records are waiting and
+ * in which order; the dead letters only supply the records' contents. {@link KeySequences} adds rows for the other open
+ * records of the same keys.
  */
 public final class Holds {
     private final Map<HeldKey, List<HeldRecord>> byKey = new LinkedHashMap<>();
@@ -49,7 +49,8 @@ public final class Holds {
     }
 
     /**
-     * Names the event if it can, because on another Kafka cluster the row's position is that of an unrelated record.
+     * Uses the event ID if possible, because on another Kafka cluster the row's position is that of an unrelated
+     * record.
      */
     public static PrintedCommand dismissalOf(HeldRecord row, Sink sink) {
         PrintedCommand dismiss = PrintedCommand.of("dead-letters dismiss", sink.name());

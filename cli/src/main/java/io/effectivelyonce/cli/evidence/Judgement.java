@@ -9,9 +9,9 @@ import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 
 /**
- * The conclusion about what became of a record, with its reason. The first rule that applies decides: what the target
- * shows counts most, then dead letters and decisions, then offsets. Each method {@code by…} returns empty if its rules
- * don't apply.
+ * The conclusion about a record's outcome, with its reason. The first matching rule wins: the target's state takes
+ * precedence over dead letters and decisions, which take precedence over offsets. Each {@code by…} method returns empty
+ * if its rules don't apply.
  *
  * <p>The target is the table, index or service that the sink writes. The rules treat its {@link Finding} in these
  * groups:
@@ -23,7 +23,7 @@ import java.util.Optional;
  *       claim (NOT_APPLIED), which proves less.
  *   <li>A request was sent without a clear response (IN_DOUBT).
  *   <li>The sink would filter the record (FILTERED), or can't read it (INVALID).
- *   <li>With any other finding, the target would show nothing even after an effect.
+ *   <li>With any other finding, the target would show nothing even if the record had been applied.
  * </ul>
  *
  * @param why contains no value of the record, and is empty if the state needs no explanation
@@ -132,7 +132,8 @@ public record Judgement(RecordState state, String why, Gap gap) {
     }
 
     private static Optional<Judgement> byDeadLetter(RecordEvidence record) {
-        // A waiting record's dead letter names the blocking record of its time, which may have been repaired since.
+        // A waiting record's dead letter refers to the record that blocked it at the time, which may have been repaired
+        // since.
         return reasonOfCurrentDeadLetter(record)
                 .flatMap(reason -> record.hold().isPresent() && reason.startsWith(RecordException.FOLLOWS)
                         ? byHold(record)

@@ -25,9 +25,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Puts all open records of a key into one sequence, whoever has rejected them. The sink has a row for each record that
- * it has rejected or made wait. A record that a converter or a transform rejects never reaches the sink, and has only a
- * dead letter. This class gives such a record a row in memory, in offset order among the stored rows of its key.
+ * Merges all open records of a key into one sequence, regardless of which component rejected them. The sink stores a
+ * row for each record that it has rejected or that is waiting. A record that a converter or a transform rejects never
+ * reaches the sink, and has only a dead letter. This class creates an in-memory row for such a record, and inserts it
+ * in offset order among the key's stored rows.
  */
 public final class KeySequences {
     /** An open record without a stored row. */

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Decides whether a candidate would be written after another record that is or may be later. The first line that fits
- * the other record decides:
+ * Decides whether a candidate would be written after another record that is or may be later. The first line that
+ * describes the other record applies:
  *
  * <pre>
  * it has not been applied, and the repair doesn't write it  no

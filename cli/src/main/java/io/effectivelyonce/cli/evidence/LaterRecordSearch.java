@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Finds, for some records, others that are or may be later. For example, a repair is about to write offset 5, which
- * sets row 7. If offset 9 has set row 7 too, it is the later record, whose effect the repair would undo.
+ * Finds the records that are or may be later than the given records. For example, a repair is about to write offset 5,
+ * which sets row 7. If offset 9 has set row 7 too, it is the later record, whose effect the repair would undo.
  *
  * <p>Add each record, and then call {@link #finish}. This can be repeated. The search keeps the added records without
- * their values, and makes {@link Candidate}s of them. A <i>name</i> is an object that stands for one row, document,
- * address or key, and a later record counts if it shares a name with the candidate. The {@link Scope} of the write
- * chooses the names. {@link TopicScan} then reads the topics, and {@link LaterRecordRule} judges each pair.
+ * their values, as {@link Candidate}s. A <i>name</i> is an object that identifies one row, document, address or key,
+ * and a later record counts if it shares a name with the candidate. The {@link Scope} of the write chooses the names.
+ * {@link TopicScan} then reads the topics, and {@link LaterRecordRule} evaluates each pair.
  */
 final class LaterRecordSearch {
     /** A low limit would make large plans slow, because each search reads all topics. */
@@ -76,7 +76,7 @@ final class LaterRecordSearch {
         return new LaterRecordSearch(sink, record -> false);
     }
 
-    /** Adds the records whose state depends on later records, and gives the others to the action at once. */
+    /** Adds the records whose state depends on later records, and passes the others to the action immediately. */
     void addToJudge(List<Assessment> records, Consumer<Assessment> action) {
         for (Assessment record : records) {
             if (record.dependsOnLaterRecord()) {

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 
 /**
  * What a {@link LaterRecordSearch} has found for one record. Writing the record is out of order if a record that is or
- * may be later has been applied, and is within the scope that the sink gives the write.
+ * may be later has been applied, and is within the scope that the sink defines for the write.
  *
  * @param ofKey a later record of the same key, row, document or address
  * @param named the first few of those later records that the sink has read
  * @param ofAnyKey a later record, whatever its key is
- * @param otherTopic a topic of the same consumer name, which can't be searched
+ * @param otherTopic another topic with the same consumer name, which can't be searched
  * @param unversionedRow is present if the sink compares versions, but none protects the record's row
  */
 record LaterRecords(

@@ -26,7 +26,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Gets the evidence from a sink's real servers. It loads no plugin and contacts no target until a record is looked up.
+ * Fetches the evidence from a sink's real servers. It loads no plugin and contacts no target until a record is looked
+ * up.
  */
 final class LiveEvidenceSource implements EvidenceSource {
     private final Sink sink;
@@ -162,8 +163,8 @@ final class LiveEvidenceSource implements EvidenceSource {
     }
 
     /**
-     * Connect names no record when a converter or a transform fails a task, so then any unreadable record counts as the
-     * cause.
+     * Connect doesn't identify the record when a converter or a transform fails a task, so then any unreadable record
+     * counts as the cause.
      */
     @Override
     public Optional<String> failure(InspectedRecord record) {

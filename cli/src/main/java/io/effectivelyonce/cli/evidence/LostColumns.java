@@ -18,8 +18,8 @@ import org.apache.kafka.common.TopicPartition;
  * and version 5 only a name, the price is lost once the row has version 5.
  *
  * <p>The row doesn't show which record has written a column, so this compares the records in the topics. Kafka may have
- * removed a newer record that has written a column, so a finding never proves that the stale value is current. If it
- * has removed them all, every column counts as lost, unless the source is known to send whole rows.
+ * removed a newer record that has written a column, so a finding never proves that the stale value is current. If Kafka
+ * has removed all newer records, every column counts as lost, unless the source is known to send whole rows.
  */
 final class LostColumns {
     /** The highest versions that other records have written to one row. */

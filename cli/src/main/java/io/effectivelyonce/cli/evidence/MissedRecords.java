@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Finds the records that a sink has committed past without an effect, because it has or had the wrong options. */
+/** Finds the records that a sink has committed past without applying them, because it is or was misconfigured. */
 public final class MissedRecords {
     /** A mistake in a sink's first options shows in its first records, so a long run needn't be read to its end. */
     private static final int CHECKED_OFFSETS = 1_000;

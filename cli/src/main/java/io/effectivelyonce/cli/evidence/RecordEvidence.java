@@ -19,16 +19,17 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * The evidence about one record in one sink: what the target shows, the record's dead letter, the operators' decisions
- * about it, and whether its offset is committed. This class only answers single questions. An {@link Assessment} has
- * the conclusion from the answers.
+ * about it, and whether its offset is committed. This class only exposes individual facts. An {@link Assessment} holds
+ * the conclusion drawn from them.
  *
- * <p>A {@link Decision} that is unfinished was interrupted. A dismissal writes a claim too, but has no effect.
+ * <p>A {@link Decision} that is unfinished was interrupted. A dismissal writes a claim too, but doesn't apply the
+ * event.
  *
  * @param inKafka is empty if only the ID of the event is left, because Kafka has removed its record. The methods that
  *     need it then throw
- * @param correction the value that an operator has given the record in place of the topic's
+ * @param correction the value that an operator has supplied to replace the value in the topic
  * @param target what the target shows of the record, with its corrected value if it has one
- * @param decisions the decisions about the record or its event, the oldest first
+ * @param decisions the decisions about the record or its event, oldest first
  * @param rejection the summary of the record's dead letters, if it has any
  * @param readState where the record stands in relation to the sink's committed offset. {@code STARTING} means that the
  *     sink reads from the beginning and has committed nothing, and {@code EXPIRED} that Kafka has removed the record

@@ -7,7 +7,7 @@ import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 
 /**
- * Says what a record's dead letter and the operators' decisions still show, given what the target shows today.
+ * Interprets a record's dead letter and the operators' decisions in the light of the target's current state.
  *
  * <p>A decision was interrupted unless it is finished. One that {@code lacksDetails} was stored by version 0.2.0,
  * without an event ID, a consumer name or the time of a claim. The finding {@code ABSENT} means that the target itself
@@ -34,7 +34,7 @@ record RecordHistory(RecordEvidence record) {
         if (record.consumerName().isEmpty()) {
             return false;
         }
-        // A dead letter's message gives an ID only up to its first ": ", so the beginnings are compared.
+        // A dead letter's message yields an ID only up to its first ": ", so the prefixes are compared.
         String today = record.id().orElseThrow() + ": ";
         boolean wasRejectedUnderAnotherId = record.rejection()
                 .flatMap(Rejection::eventId)

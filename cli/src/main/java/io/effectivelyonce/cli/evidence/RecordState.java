@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.evidence;
 
-/** Says what became of a record in a sink. Every subcommand prints these words as the record's outcome. */
+/** The outcome of a record in a sink. Every subcommand uses these names in its output. */
 public enum RecordState {
     APPLIED,
     DUPLICATE,

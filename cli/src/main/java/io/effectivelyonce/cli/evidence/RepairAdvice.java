@@ -8,13 +8,12 @@ import io.effectivelyonce.sink.inspect.HeldRecord;
 import java.util.Optional;
 
 /**
- * Says which subcommand repairs a record, and what the operator must check first.
+ * Recommends the subcommand that repairs a record, and the checks that the operator must make first.
  *
  * <p>{@code shows} tests a {@link Finding}, which is what the target alone shows: that the sink would reject the record
  * today ({@code INVALID}), that the effect is absent ({@code ABSENT}), that the document is missing but may have been
- * deleted ({@code ABSENT_OR_DELETED}), or that a request has an unknown result ({@code IN_DOUBT}).
- * {@code record.state()} is the conclusion from that finding, the dead letters, the offsets and the operators' stored
- * decisions.
+ * deleted ({@code ABSENT_OR_DELETED}), or that a request is in doubt ({@code IN_DOUBT}). {@code record.state()} is the
+ * conclusion from that finding, the dead letters, the offsets and the operators' stored decisions.
  */
 public record RepairAdvice(Assessment record) {
     /** The subcommand that the operator should run next. Both the fix and its precaution follow from it. */

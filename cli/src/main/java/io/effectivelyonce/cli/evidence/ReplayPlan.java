@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts the records that a sink would read, by their state and by their {@link EffectKind}. The worst effect gives the
- * verdict. A record that would undo a later event besides another harm is counted under both.
+ * Counts the records that a sink would read, by their state and by their {@link EffectKind}. The worst effect
+ * determines the verdict. A record that would undo a later event and also cause another kind of harm is counted under
+ * both.
  */
 public final class ReplayPlan {
     private record Example(RecordPosition position, String why) {}

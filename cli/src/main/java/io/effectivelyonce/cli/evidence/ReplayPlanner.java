@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Works out what would happen if a sink's tasks read some ranges of offsets. */
+/** Predicts what would happen if a sink's tasks read the given offset ranges. */
 public final class ReplayPlanner {
     private final SinkEvidence sink;
     private final List<OffsetRange> ranges;

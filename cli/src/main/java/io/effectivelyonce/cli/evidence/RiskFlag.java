@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.evidence;
 
-/** The flag with which an operator accepts the risks of a plan. Each includes those before it. */
+/** The flag with which an operator accepts the risks of a plan. Each flag implies the preceding ones. */
 public enum RiskFlag {
     NONE(""),
     /** Accepts a late write, and no duplicate side effect. */

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Compares the records that share one claim. The first record that can have made the claim counts as applied, and the
- * others as dropped.
+ * Compares the records that share one claim. The first record that could have written the claim counts as applied, and
+ * the others as dropped.
  *
- * <p>The first record of an ID is the one that is given to {@link #compare} first. So callers must hold back the
- * records that can't be trusted to have made the claim: see {@link #comesLast} and {@link #followsItsClaim}. A record
- * is <i>filtered</i> if the connector's configuration drops it before the sink claims its ID.
+ * <p>The first record of an ID is whichever is passed to {@link #compare} first. Callers must therefore postpone the
+ * records that may not have written the claim: see {@link #comesLast} and {@link #followsItsClaim}. A record is
+ * <i>filtered</i> if the connector's configuration drops it before the sink claims its ID.
  */
 final class SharedIdComparison {
     /** Only this many event IDs are remembered, so records that are further apart are not compared. */

@@ -20,8 +20,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Compares the records that give one row the same version. The JDBC sink stores the IDs of all of them and writes only
- * the first, so only the records themselves show that a change was dropped.
+ * Compares the records that have the same version for the same row. The JDBC sink stores the IDs of all of them and
+ * writes only the first, so only the records themselves show that a change was dropped.
  */
 public final class SharedVersionComparison {
     /** This many offsets before the records in question are read too. */
@@ -31,7 +31,9 @@ public final class SharedVersionComparison {
 
     private record Compared(
             RecordPosition position, WrittenContents contents, Optional<String> id, EventContent event) {
-        /** A producer's retry may have another timestamp, so only its event ID tells it from another change. */
+        /**
+         * A producer's retry may have a different timestamp, so only its event ID distinguishes it from another change.
+         */
         boolean matches(Compared other) {
             return contents.matches(other.contents)
                     || (id.isPresent() && id.equals(other.id) && event.matches(other.event));

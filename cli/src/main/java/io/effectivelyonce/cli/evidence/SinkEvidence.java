@@ -25,10 +25,10 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Gathers the {@link RecordEvidence} for records of one sink. The sink's offsets, decisions and dead letters are read
- * once, in this order and before the target is queried, so every record below those offsets has its claim or its dead
- * letter by then. Not thread-safe.
+ * once, in that order, before the target is queried. This ensures that every record below those offsets already has a
+ * claim or a dead letter. Not thread-safe.
  *
- * <p>The public methods return an {@link Assessment} for each record, which describes the stages.
+ * <p>The public methods return an {@link Assessment} for each record. That class describes the stages.
  *
  * <p>A {@link Finding} says what the sink's target shows of a record. A sink has a consumer name if it stores claims.
  */
@@ -159,8 +159,8 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     }
 
     /**
-     * Gives the action the assessment of each record in the ranges, in bounded memory. A record whose state depends on
-     * later records comes out of order, and without its value. The action must not read from Kafka.
+     * Passes the assessment of each record in the ranges to the action, in bounded memory. A record whose state depends
+     * on later records comes out of order, and without its value. The action must not read from Kafka.
      */
     public void read(List<OffsetRange> ranges, Consumer<Assessment> action) {
         readPostponing(ranges, /* postpone= */ record -> false, action);

@@ -22,9 +22,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads a sink's topics for a {@link LaterRecordSearch}, and gives each candidate its later records. A candidate
- * without a version is searched from its offset on. One with a version is searched from offset 0, because any record
- * may have a higher version.
+ * Reads a sink's topics for a {@link LaterRecordSearch}, and assigns each candidate its later records. For a candidate
+ * without a version, the scan starts at the candidate's offset. For a candidate with a version, it starts at offset 0,
+ * because any record may have a higher version.
  */
 final class TopicScan {
     /** Stands for the rows of a record that is filtered or invalid today. */

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Says why no version protects a record's row, although its sink compares versions. That is so if the sink has replaced
- * another one, or if the versions were cleared.
+ * The reason why no version protects a record's row, even though the sink compares versions. This happens if the sink
+ * has replaced another sink, or if the versions were cleared.
  */
 enum UnversionedRow {
     /** The row has no version, so the record overwrites whatever later records have written. */

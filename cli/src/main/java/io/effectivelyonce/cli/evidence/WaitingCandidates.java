@@ -18,9 +18,10 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * The candidates that wait for a later record while one partition is read.
  *
- * <p>The time is in proportion to the number of records, even if all have one name. Later records of the same
- * {@link Standing} get the same answer from the rule, so each standing has its own queue, which a candidate leaves with
- * its answer. The queues are sorted by {@link Rank}, so a record doesn't meet the candidates that follow it.
+ * <p>The running time is linear in the number of records, even if they all share one name. Later records of the same
+ * {@link Standing} get the same answer from the rule, so each standing has its own queue, from which a candidate is
+ * removed once it has an answer. The queues are sorted by {@link Rank}, so a record isn't compared with the candidates
+ * that follow it.
  */
 final class WaitingCandidates {
     private record Waiting(Candidate candidate, Rank rank) {}

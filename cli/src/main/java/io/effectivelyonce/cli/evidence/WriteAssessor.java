@@ -22,7 +22,7 @@ public final class WriteAssessor {
     private WriteAssessor() {}
 
     /**
-     * Gives the action each record of the pages, in their order and without its value.
+     * Passes each record of the pages to the action, in order and without its value.
      *
      * @param sequences the open records of each key, from {@link KeySequences}
      * @param written the positions of all these records. The CLI must write those of a partition in offset order

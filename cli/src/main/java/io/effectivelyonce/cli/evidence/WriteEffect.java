@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What writing a record now would do, and the flag with which the operator must accept that. Every repair asks this
+ * What writing a record now would do, and the flag with which the operator must accept that. Every repair uses this
  * class, whether the CLI writes the record or a task reads it again.
  *
  * @param why the reason for this kind of effect
  * @param outOfOrder why the record would be applied out of order, if it would
- * @param remark what the plan says of later events that are no risk
+ * @param remark the plan's note about later events that pose no risk
  */
 public record WriteEffect(EffectKind kind, String why, Optional<String> outOfOrder, Optional<String> remark) {
     /** Who writes the record, which decides what counts as a risk. */
@@ -94,8 +94,8 @@ public record WriteEffect(EffectKind kind, String why, Optional<String> outOfOrd
     }
 
     /**
-     * This doesn't apply to a row that merely lacks a version, because the record gives it one. Nor to a record of a
-     * blocked key, because the key's earlier records have their claims or are waiting too.
+     * This doesn't apply to a row that merely lacks a version, because the record supplies one. Nor does it apply to a
+     * record of a blocked key, because the key's earlier records have their claims or are waiting too.
      */
     private static Optional<String> riskOfBeingUndone(AssessedWrite write, Writer writer) {
         RecordEvidence record = write.record().evidence();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides what writing a record would do by itself, whatever other records have done. The rules go by the
+ * Determines the effect of writing a record in isolation, ignoring other records. The rules are based on the
  * {@link Finding}, which is what the target shows. A record is <em>unread</em> if the sink has yet to read it for the
  * first time.
  */

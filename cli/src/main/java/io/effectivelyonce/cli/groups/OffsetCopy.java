@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * The plan to copy offsets between a sink and a group, in all partitions of the sink's topics. It never lowers an
- * offset, so it can be repeated at any time. The destination is the one of the two that gets the offsets.
+ * offset, so it can be repeated at any time. The destination is whichever of the two receives the offsets.
  */
 final class OffsetCopy {
     enum Direction {

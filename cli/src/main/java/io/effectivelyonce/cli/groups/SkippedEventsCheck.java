@@ -19,13 +19,13 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Checks the records that a sink has committed past and a group hasn't, because after a switch neither of them reads
- * those.
+ * those records.
  *
  * <p>A switch hands the work from an application's consumer group to the sink, or back, by copying offsets. The records
  * in question are {@link OffsetCopy#committedOnlyBySink}, from the group's offset to the sink's. Skipping them is
- * harmless only if the sink has given them their effect.
+ * harmless only if the sink has applied them.
  *
- * @param onRisk gets each risk with its fix, and throws unless the operator has accepted risks
+ * @param onRisk receives each risk with its fix, and throws unless the operator has accepted risks
  */
 record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, String> onRisk, Report report) {
     private static final String PAGE = "docs/guides/from-listeners.md#correct-a-sink";

@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Starts a stopped sink at the offsets of a consumer group.
  *
- * @param onRisk gets each risk with its fix, and throws unless the operator has accepted risks
+ * @param onRisk receives each risk with its fix, and throws unless the operator has accepted risks
  */
 public record SwitchFromGroup(Sink sink, ConsumerGroup group, BiConsumer<String, String> onRisk, Report report) {
     private static final Duration REBALANCE = Duration.ofSeconds(10);

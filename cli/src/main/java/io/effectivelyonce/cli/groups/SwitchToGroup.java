@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
  * Stops a sink, and copies its offsets to a consumer group. A sink commits only up to its first unfinished record, so
  * the risk is that the group's consumers repeat the later records that the sink has finished.
  *
- * @param onRisk gets each risk with its fix, and throws unless the operator has accepted risks
+ * @param onRisk receives each risk with its fix, and throws unless the operator has accepted risks
  */
 public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, String> onRisk, Report report) {
     private static final Duration LAST_COMMIT = Duration.ofMinutes(2);

@@ -6,7 +6,8 @@ import java.util.Map;
 /**
  * The address and the credentials of a Kafka client.
  *
- * @param origin says where the login is configured. Messages name this and not the user, whose name may be an API key
+ * @param origin where the credentials are configured. Messages show this instead of the user name, which may be an API
+ *     key
  */
 public record ClientSettings(Map<String, Object> properties, String origin) {
 

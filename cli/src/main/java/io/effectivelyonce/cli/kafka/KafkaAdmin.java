@@ -153,7 +153,10 @@ public final class KafkaAdmin implements AutoCloseable {
         return describe(topics, new DescribeConfigsOptions().timeoutMs(SETTINGS_TIMEOUT_MS));
     }
 
-    /** Asks for all topics in one request. Failures give one warning for each login, and fail no command. */
+    /**
+     * Asks for all topics in one request. Failures produce one warning per set of credentials, and never fail the
+     * command.
+     */
     private List<TopicSettings> describe(List<String> topics, DescribeConfigsOptions options) {
         List<ConfigResource> resources = topics.stream()
                 .distinct()

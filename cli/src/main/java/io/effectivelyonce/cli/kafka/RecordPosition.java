@@ -72,8 +72,8 @@ public record RecordPosition(TopicPartition partition, long offset) {
     }
 
     /**
-     * Returns a copy of a dead letter's record that says that its timestamp may be a queue's. The copy has a timestamp
-     * without a type, which no record from Kafka has.
+     * Returns a copy of a dead letter's record that is marked as possibly having the DLQ's timestamp. The copy has a
+     * timestamp without a type, which no record from Kafka has.
      */
     public static ConsumerRecord<byte[], byte[]> restamped(ConsumerRecord<byte[], byte[]> record) {
         List<Header> headers = List.of(record.headers().toArray());

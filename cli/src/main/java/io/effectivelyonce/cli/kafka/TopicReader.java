@@ -132,7 +132,7 @@ public final class TopicReader implements AutoCloseable {
     }
 
     /**
-     * Gives the records to the action in batches, each from one partition and in offset order. The action must not use
+     * Passes the records to the action in batches, each from one partition and in offset order. The action must not use
      * this reader.
      */
     public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
@@ -199,7 +199,7 @@ public final class TopicReader implements AutoCloseable {
         return batch;
     }
 
-    /** Gives the predicate the polled records of the range, and returns whether the range is finished. */
+    /** Passes the polled records of the range to the predicate, and returns whether the range is finished. */
     private boolean deliverAndCheckEnd(
             OffsetRange range,
             Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> polled,
@@ -216,7 +216,7 @@ public final class TopicReader implements AutoCloseable {
     }
 
     /**
-     * Names the usual cause of a timeout, and the grant that a refused request lacks. Read includes Describe, so it
+     * Reports the usual cause of a timeout, and the grant that a denied request lacks. Read includes Describe, so it
      * suffices for every request here.
      */
     private <T> T explained(Supplier<T> request) {

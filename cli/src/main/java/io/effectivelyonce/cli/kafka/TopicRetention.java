@@ -8,10 +8,10 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 
 /**
- * The settings of a topic by which Kafka removes its records.
+ * The retention settings of a topic.
  *
  * @param time the topic's {@code retention.ms}; empty if Kafka removes no record because of its age
- * @param isByDefault whether a limit on age or size is the brokers' default, which nobody has chosen for this topic
+ * @param isByDefault whether a limit on age or size is the brokers' default rather than a setting of this topic
  */
 public record TopicRetention(Optional<Duration> time, boolean bySize, boolean compacts, boolean isByDefault) {
     static TopicRetention of(Config topic) {

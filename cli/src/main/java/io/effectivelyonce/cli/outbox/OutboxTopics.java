@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Knows the topics to which a connector's outbox router sends rows, and the headers by which their records identify the
- * row.
+ * Determines the topics to which a connector's outbox router sends rows, and the headers that identify the row in each
+ * record.
  */
 public record OutboxTopics(Connector connector, Map<String, String> router, Cluster cluster) {
     public static final String QUARANTINE_PAGE = "docs/runbook/dead-letters.md#quarantined-outbox-rows";

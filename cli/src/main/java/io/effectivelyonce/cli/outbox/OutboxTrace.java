@@ -32,7 +32,7 @@ import org.apache.kafka.connect.data.Struct;
 
 /**
  * Traces chosen events through the outbox of one polling source. A row counts as published only if Kafka has its
- * record, whatever its published column says.
+ * record, regardless of its published column.
  */
 public final class OutboxTrace {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -1,8 +1,8 @@
 package io.effectivelyonce.cli.output;
 
 /**
- * Counts the memory of one collection that grows with a topic or a table, and fails the command before the collection
- * has taken half of the heap. Running out of memory would end the JVM without an explanation.
+ * Tracks the memory use of a collection that grows with a topic or a table, and fails the command before the collection
+ * occupies half of the heap. Running out of memory would terminate the JVM without an explanation.
  */
 public final class MemoryLimit {
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 2;
@@ -12,7 +12,7 @@ public final class MemoryLimit {
     private long bytes;
 
     /**
-     * @param what names the contents of the collection, in the plural
+     * @param what describes the contents of the collection, in the plural
      * @param fix is empty if only a larger heap helps
      */
     public MemoryLimit(String what, String fix) {

@@ -239,7 +239,7 @@ public final class Report implements AutoCloseable {
         }
     }
 
-    /** Names a skipped check once on standard error, if the operator has asked for that. */
+    /** Reports a skipped check once on standard error, if the operator has asked for that. */
     public void skipped(String subject, String reason) {
         if (namesSkippedChecks && warnings.add(subject)) {
             err.println(PrintableText.of("effectively-once: did not check " + subject + ": " + reason));

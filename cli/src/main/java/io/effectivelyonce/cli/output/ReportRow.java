@@ -64,7 +64,7 @@ public final class ReportRow {
                 .toList();
     }
 
-    /** Gives the printer each line together with the name under which it was added. */
+    /** Passes each line to the printer, together with the name under which it was added. */
     void forEachLineBelow(BiConsumer<String, String> printer) {
         below.forEach((name, value) -> {
             if (value instanceof Map<?, ?> entries) {

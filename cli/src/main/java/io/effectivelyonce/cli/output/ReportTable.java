@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A table that takes its rows one by one, and keeps few of them in memory. Nothing else may be printed as a table until
- * it is closed.
+ * A table that accepts rows one at a time, and buffers only a few of them. No other table may be printed until it is
+ * closed.
  */
 public interface ReportTable extends AutoCloseable {
     void add(ReportRow row);

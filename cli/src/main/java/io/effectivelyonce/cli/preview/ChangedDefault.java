@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 /**
  * A behaviour that differs from that of the last release, as {@code preview --upgrade} reports it.
  *
- * @param affects whether a connector's behaviour changes. It must be false once the connector has the options to add
- * @param add returns the options that keep the connector's behaviour, which the last release must accept too; empty if
- *     the change only prevents harm. Its argument includes the options that earlier changes have added
+ * @param affects whether a connector's behaviour changes. It must return false once the options have been added
+ * @param add returns the options that preserve the connector's behaviour, which the last release must accept too; empty
+ *     if the change only prevents harm. Its argument includes the options that earlier changes have added
  */
 record ChangedDefault(Predicate<Settings> affects, String description, Function<Settings, Map<String, String>> add) {
 

@@ -15,12 +15,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * What {@code preview} learns from Connect and Kafka about a connector's options. That needs neither valid options nor
- * a record, which the topic of a new pipeline lacks.
+ * The findings of {@code preview} about a connector's options, from Connect and Kafka. The review requires neither
+ * valid options nor a record, because a new pipeline's topic is empty.
  *
- * @param shared a warning for each deployed sink whose events the file would take
- * @param changed the harmful edits; empty unless a file was compared, so that no outage is taken for a harmless file
- * @param hasFailed whether the operator has named a Connect that could not be asked
+ * @param shared a warning for each deployed sink whose events the file's connector would consume
+ * @param changed the harmful edits; empty unless a file was compared, so that an outage can't make a file look harmless
+ * @param hasFailed whether the operator has specified a Connect cluster that could not be queried
  */
 public record ConfigReview(
         List<String> shared, Optional<List<String>> changed, List<String> advice, boolean hasFailed) {

@@ -4,7 +4,10 @@ import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.Map;
 
-/** Reports a sink whose {@code when.in} lacks types of {@code delete.when.in}, which the filter passes anyway. */
+/**
+ * Reports a sink whose {@code when.in} omits types that {@code delete.when.in} lists. Those events now pass the filter
+ * anyway, and delete their rows or documents.
+ */
 final class FilteredDeletes {
     static final ChangedDefault CHANGE = new ChangedDefault(
             FilteredDeletes::affects,

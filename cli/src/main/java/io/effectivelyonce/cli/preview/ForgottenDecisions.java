@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * The topic of a sink's decisions is named after its dead letter queue, so another queue leaves them behind. The topic
- * can have decisions although the DLQ is empty or new.
+ * Detects that a change of the DLQ topic would lose a sink's decisions, whose topic is named after the DLQ. That topic
+ * can contain decisions even if the DLQ is empty or new.
  */
 final class ForgottenDecisions {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";

@@ -6,7 +6,7 @@ import io.effectivelyonce.core.config.ValidationResult;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The upgrade step of a JDBC statement that inserts the event ID and ignores conflicts. */
+/** The upgrade check for a JDBC statement that inserts the event ID and ignores conflicts. */
 final class IgnoredConflicts {
     static final ChangedDefault CHANGE = new ChangedDefault(
             connector -> !optionsToAdd(connector).isEmpty(),

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Reports a sink whose task may fail at its next delete. It adds no option, because the last release rejects the name
- * of the risk.
+ * Reports a sink whose task may fail at its next delete. It suggests no option, because the previous release rejects
+ * this risk in {@code accept.risks}.
  */
 final class MisdirectedDeletes {
     static final ChangedDefault CHANGE = new ChangedDefault(

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The upgrade steps of sinks whose configuration is refused, although the last release only warns of it. */
+/** The upgrade checks for configurations that this version rejects, but that the previous release only warns about. */
 final class RefusedMistakes {
     static final ChangedDefault PLACEHOLDERS = new ChangedDefault(
             connector -> isRefused(connector, Risk.LITERAL_PLACEHOLDERS.howToAccept()),

@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.Settings;
 import java.util.Map;
 
-/** The upgrade steps of HTTP and SMTP sinks that lack an option without a default. */
+/** The upgrade checks for HTTP and SMTP sinks that omit an option that has no default. */
 final class RequiredChoices {
     static final ChangedDefault ON_UNKNOWN = adding(
             "behavior.on.unknown",

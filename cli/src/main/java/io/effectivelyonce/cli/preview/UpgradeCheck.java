@@ -27,12 +27,12 @@ import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * What this version would do with a connector that the last release runs.
+ * How an upgrade to this version would affect a connector that runs on the previous release.
  *
  * @param refused the validation errors that the options to add resolve
  * @param changed the defaults that have changed for this connector
- * @param add the options that keep its behaviour, which the last release accepts too
- * @param remaining what still needs a step once those options are added, including a check that couldn't be made
+ * @param add the options that preserve its behaviour, which the last release accepts too
+ * @param remaining what still requires action once those options are added, including a check that couldn't be made
  */
 public record UpgradeCheck(
         List<String> refused, List<String> changed, Map<String, String> add, List<String> remaining) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The upgrade step of a sink that relies on the worker's converters. */
+/** The upgrade check for a sink that relies on the worker's converters. */
 final class WorkerConverters {
     private static final Pattern SECRET_OPTION =
             Pattern.compile("(?i)\\w+\\.converter\\..*(password|secret|token|user\\.info|jaas\\.config|\\.key)");

@@ -1,2 +1,2 @@
-/** Asks Connect, Kafka and the sink for the findings that {@code preview} prints. */
+/** Queries Connect, Kafka and the sink for the findings that {@code preview} prints. */
 package io.effectivelyonce.cli.preview;

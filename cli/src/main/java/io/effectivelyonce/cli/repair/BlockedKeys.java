@@ -29,17 +29,17 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * Plans the steps that unblock keys after a redrive or a dismissal. The tasks keep running, and add a waiting row for
- * each record of a blocked key that arrives meanwhile. So a key is unblocked in this order:
+ * each record of a blocked key that arrives meanwhile. A key is therefore unblocked in this order:
  *
  * <ol>
- *   <li>The backlog is written beside the tasks: by the redrive's own step, or by {@link #writeBacklog} after a
- *       dismissal.
+ *   <li>The backlog is written while the tasks are running: by the redrive's own step, or by {@link #writeBacklog}
+ *       after a dismissal.
  *   <li>If more records have arrived, the connector is stopped, and those few are written too ({@link #planArrivals}).
  *   <li>If an interrupted run has left the connector stopped, it is resumed ({@link EarlierStop}).
- *   <li>If an older dead letter still keeps a key blocked, it is named ({@link #nameEarlierRecords}).
+ *   <li>If an older dead letter still keeps a key blocked, it is reported ({@link #nameEarlierRecords}).
  * </ol>
  *
- * <p>Each step reads the sink's rows again, and leaves out the keys at which a write has failed.
+ * <p>Each step reads the sink's rows again, and skips the keys for which a write has failed.
  */
 final class BlockedKeys {
     /** One round is enough, unless the connector can't be stopped, or another command has resumed it. */

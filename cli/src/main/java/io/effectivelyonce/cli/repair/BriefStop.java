@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 /**
  * Stops a running connector while the CLI writes the last records of a blocked key, and resumes it.
  *
- * <p>Connect doesn't say who has stopped a connector. So the stop is stored as a decision before it is requested, and
- * again with the committed offsets once the tasks have ended. A later run resumes the connector only if it finds that
- * decision, and the connector hasn't run since. The decision is withdrawn only when Connect shows that the stop is
- * over, so that a later run can repeat a resume that has failed; see {@link EarlierStop}.
+ * <p>Connect doesn't record who stopped a connector. The stop is therefore stored as a decision before it is requested,
+ * and again with the committed offsets once the tasks have ended. A later run resumes the connector only if it finds
+ * that decision, and the connector hasn't run since. The decision is withdrawn only when Connect shows that the stop is
+ * over, so that a later run can retry a failed resume; see {@link EarlierStop}.
  */
 final class BriefStop {
     private BriefStop() {}

@@ -26,21 +26,21 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The records on which a redrive or a dismissal acts. They come from a {@link DeadLetterSelection} by these rules:
+ * The records on which a redrive or a dismissal acts. They are chosen from a {@link DeadLetterSelection} as follows:
  *
  * <ul>
- *   <li>A selected dead letter is chosen if it is due for the {@link Purpose}, which usually means that it is open.
- *   <li>A dismissal or a correction applies to a waiting record only if --record or --id names that record.
- *   <li>A closed dead letter stands for the waiting records that it has left behind. So the same command finishes a
- *       repair that was interrupted after the blocking record.
+ *   <li>A selected dead letter is chosen if it qualifies for the {@link Purpose}, which usually means that it is open.
+ *   <li>A dismissal or a correction applies to a waiting record only if --record or --id specifies that record.
+ *   <li>A closed dead letter selects the waiting records that remain behind it. Rerunning the same command therefore
+ *       finishes a repair that was interrupted after the blocking record.
  * </ul>
  *
- * <p>A chosen record whose order counts is in {@code rows}, and any other in {@code deadLetters}.
+ * <p>A chosen record whose order matters is in {@code rows}, and any other in {@code deadLetters}.
  *
  * @param states how many selected dead letters are in each state
- * @param sequences the open records of each key whose order counts, from {@link KeySequences}
+ * @param sequences the open records of each key whose order matters, from {@link KeySequences}
  * @param starts the record at which the repair of each selected blocked key starts, even if it is closed
- * @param omitsWaitingRecord whether a waiting record was left out, because the operator has not named it
+ * @param omitsWaitingRecord whether a waiting record was left out, because the operator has not specified it
  */
 record ChosenRecords(
         DeadLetterSelection selection,
@@ -139,7 +139,7 @@ record ChosenRecords(
         return record.hold().isPresent() ? Standing.DUE_WITH_ROW : Standing.DUE_WITHOUT_ROW;
     }
 
-    /** The queue has the task's own reason, which a failed redrive replaces in the record's evidence. */
+    /** The DLQ retains the task's own reason, whereas a failed redrive replaces it in the record's evidence. */
     private static boolean hasBlocked(RecordEvidence record) {
         return !record.isWaiting()
                 && !record.sink()

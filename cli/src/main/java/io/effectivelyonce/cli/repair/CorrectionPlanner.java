@@ -32,12 +32,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Plans to write one record with a corrected value, for {@code reapply --value-file}.
  *
- * <p>If the sink has stopped at the record, the correction is <i>in place</i>: it takes the steps of a
- * {@link SkipPlanner}, and writes the correction between the earlier records and the move of the offset. If the sink
- * has passed the record, as after a skip, the correction is a write like any other.
+ * <p>If the sink has stopped at the record, the correction is <i>in place</i>: it follows the steps of a
+ * {@link SkipPlanner}, and writes the correction between the earlier records and the move of the offset. If the sink is
+ * already past the record, as after a skip, the correction is an ordinary write.
  *
- * <p>The decision is stored before the connector is stopped. So a run after an interruption knows that a task had
- * failed at the record, although Connect has forgotten it. That run leaves out what the target has already.
+ * <p>The decision is stored before the connector is stopped. A run after an interruption therefore knows that a task
+ * had failed at the record, even though Connect no longer reports it. That run skips whatever the target already has.
  */
 final class CorrectionPlanner {
     private final RepairRequest request;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The options that select dead letters, and the search for them, whether they are open or closed. {@link ChosenRecords}
- * decides on which of them a repair acts.
+ * decides which of them a repair acts on.
  */
 public final class DeadLetterSelection {
     /**
@@ -133,7 +133,7 @@ public final class DeadLetterSelection {
         return selected;
     }
 
-    /** Returns whether --record or --id names the row. */
+    /** Returns whether --record or --id specifies the row. */
     boolean names(HeldRecord row, Sink sink) {
         return search.recordPositions().contains(Holds.positionOf(row))
                 || row.eventId().filter(search.ids(sink.records())::contains).isPresent();

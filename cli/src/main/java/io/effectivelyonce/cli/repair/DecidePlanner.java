@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Plans to record what the server has done with requests or emails in doubt. The delivery table has the result, and the
- * decisions only add who decided and why, so the plan works while Kafka is down.
+ * Plans to record whether the server processed requests or emails that are in doubt. The result is stored in the
+ * delivery table. The decisions only add who decided and why, so the plan works even while Kafka is down.
  */
 public record DecidePlanner(RepairRequest request, Set<String> ids, boolean wereSent) {
 

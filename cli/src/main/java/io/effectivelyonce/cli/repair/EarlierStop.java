@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The {@link BriefStop}s that interrupted repairs have left stored.
+ * The stored {@link BriefStop}s that interrupted repairs have left behind.
  *
  * @param mayLast whether the connector may still be stopped because of them
  */

@@ -7,8 +7,8 @@ import io.effectivelyonce.cli.sink.TargetSpelling;
 import java.util.Optional;
 
 /**
- * What the operator says about the target in a repair's file. Its address doesn't show whether it is a tunnel to the
- * running connector's target, or a copy.
+ * The operator's declaration of which target a repair's configuration file points to. The address alone doesn't show
+ * whether it is a tunnel to the running connector's target or a copy.
  */
 public enum FileTarget {
     UNSTATED,

@@ -156,7 +156,7 @@ final class LiveRepairSteps implements RepairSteps, AutoCloseable {
         return sink.records().stored(id).flatMap(Evidence::at);
     }
 
-    /** A claim may take its day from the record's timestamp, which only the topic has if the queue has replaced it. */
+    /** A claim may take its day from the record's timestamp, which only the topic has if the DLQ has replaced it. */
     private ConsumerRecord<byte[], byte[]> withTimestampOfTopic(ConsumerRecord<byte[], byte[]> record) {
         if (!RecordPosition.isRestamped(record)
                 || !sink.option("event.time.from").equals("timestamp")) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * The records on which a step acts, in their order. Each method that returns a stream reads the records again, a few
  * megabytes at a time, so the stream must not be collected.
  *
- * @param sequences the open records of each key whose order counts
+ * @param sequences the open records of each key whose order matters
  * @param deadLetters open dead letters outside of those sequences
  * @param inMemory a few records that the operator has chosen from their topics
  * @param rows records of the sequences
@@ -63,7 +63,7 @@ record OpenRecords(
     }
 
     /**
-     * Gives the action each record as it would be written, with the records among which it would be out of order.
+     * Passes each record to the action as it would be written, with the records among which it would be out of order.
      *
      * @param toWrite returns the record with its correction, or empty to leave it out
      */

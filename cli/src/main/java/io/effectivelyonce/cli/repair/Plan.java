@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * What a planner has found, and what the repair is going to do.
  *
  * @param summary the sentence that the operator confirms with --execute; empty if there is nothing to announce
- * @param missingOptions is present if --execute isn't enough, and says what the operator must add
+ * @param missingOptions the options that the operator must add, if --execute isn't sufficient
  * @param exitCode applies unless a step fails
  */
 public record Plan(

@@ -45,10 +45,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Plans to write chosen records from their topics.
  *
- * <p>An applied event may have a claim, which also says when it was applied. Such an event is repeated by removing its
+ * <p>An applied event may have a claim, which records when it was applied. Such an event is reapplied by removing its
  * claim, which takes two runs. If orders:0:41 was applied at 10:00:00, the first run prints "--applied-before
- * …10:00:00.000001Z --repeat orders:0:41", and the second must give that. A third run finds a claim that is newer than
- * that time, and leaves the record out.
+ * …10:00:00.000001Z --repeat orders:0:41", and the second run must specify those options. A third run finds a claim
+ * that is newer than that time, and skips the record.
  *
  * @param repeated the records of --repeat
  */

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 
 /**
  * Plans to write the chosen open dead letters. For a blocked key, the plan is to write the blocking record and all open
- * records behind it, in the order of the {@link KeySequences} and beside the running tasks. {@link BlockedKeys} then
- * catches up with the records that have arrived meanwhile.
+ * records behind it, in the order of the {@link KeySequences} and while the tasks keep running. {@link BlockedKeys}
+ * then catches up with the records that have arrived meanwhile.
  */
 public final class RedrivePlanner {
     /** @param restamped the records whose timestamp the DLQ may have replaced, although the sink needs the original */

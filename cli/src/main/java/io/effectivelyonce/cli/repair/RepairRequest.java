@@ -9,7 +9,7 @@ import io.effectivelyonce.cli.sink.Sink;
 import java.time.Instant;
 
 /**
- * What the operator's flags say about any repair.
+ * The command-line options that are common to all repairs.
  *
  * @param connector the name or the file by which the operator has specified the sink
  * @param accepted the strongest flag that accepts risks

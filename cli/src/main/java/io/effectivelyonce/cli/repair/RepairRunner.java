@@ -23,8 +23,9 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Carries out every repair: it prints the plan, refuses it for a risk that the flags don't accept, and with --execute
- * runs its steps. The CLI may be killed between any two changes, after which the planner leaves out what is done.
+ * Executes every repair: it prints the plan, rejects it if the flags don't accept one of its risks, and runs its steps
+ * if --execute is specified. The CLI may be killed between any two changes. On the next run, the planner omits the
+ * completed work.
  */
 public final class RepairRunner {
     private final RepairRequest request;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** The single changes of which a repair consists. The CLI may be killed between any two of them. */
+/** The individual changes that make up a repair. The CLI may be killed between any two of them. */
 public interface RepairSteps {
 
     void store(List<Decision> decisions);

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Carries out an operator's decisions. Each is stored as unfinished before its first step. So if the CLI is killed
- * between two steps, the evidence still gives a true verdict, and a second run does no more than the first was to do.
+ * Carries out an operator's decisions. Each decision is stored as unfinished before its first step. If the CLI is
+ * killed between two steps, the evidence therefore still yields a correct verdict, and a second run does no more than
+ * the first was meant to do.
  */
 public record Repairs(RepairSteps steps, Decision.Author author) {
 

@@ -24,7 +24,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Plans {@code replay --from}: checks whether a sink can read its topics again from a time, and moves its offsets back.
+ * Plans {@code replay --from}: checks whether a sink can reread its topics from a timestamp, and moves its offsets
+ * back.
  */
 public final class RewindPlanner {
     private final RepairRequest request;

@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.evidence.WriteEffect;
 import java.util.List;
 import java.util.Optional;
 
-/** Counts the events of a plan that need a flag. The texts of their risks would take too much memory to keep. */
+/** Counts the events of a plan that need a flag. Keeping the description of each risk would use too much memory. */
 final class RiskCount {
     private final RiskFlag accepted;
     private RiskFlag strongest = RiskFlag.NONE;

@@ -37,11 +37,11 @@ import org.apache.kafka.common.TopicPartition;
  * database if that is lower. If the task has no offset, or one that is out of range, {@code auto.offset.reset} decides.
  *
  * <p>For example, a task has failed at 41, Kafka has committed 38, and the restored database has 35. The task would
- * resume at 35, so the CLI stops the connector, writes what the target lacks of 35 to 40, and moves the offset to 42.
- * If both offsets are 42 already, as after an interrupted skip, it only resumes the connector.
+ * resume at 35, so the CLI stops the connector, writes those of the records 35 to 40 that the target lacks, and moves
+ * the offset to 42. If both offsets are 42 already, as after an interrupted skip, it only resumes the connector.
  *
- * <p>--force accepts the risk of the other records, and lifts the refusals in {@link #whyOnlyWaiting},
- * {@link #whyOffsetMayBeReused} and {@link #whyMayNeverBeRead}. It lifts no other refusal.
+ * <p>--force accepts the risk of the other records, and overrides the refusals in {@link #whyOnlyWaiting},
+ * {@link #whyOffsetMayBeReused} and {@link #whyMayNeverBeRead}. It overrides no other refusal.
  */
 public final class SkipPlanner {
     /**
@@ -118,7 +118,9 @@ public final class SkipPlanner {
                 .after(List.of(Section.field("record", skip.position), Section.field("id", skip.record.id())));
     }
 
-    /** Plans a skip. Without a given record, the plan only names the record, so that a second run skips no other. */
+    /**
+     * Plans a skip. If no record is specified, the plan only reports the record, so that a second run skips no other.
+     */
     public static Plan plan(RepairRequest request, Optional<RecordPosition> given) {
         return atRecord(
                 request,

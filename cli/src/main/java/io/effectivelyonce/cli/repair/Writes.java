@@ -25,7 +25,7 @@ import java.util.function.Function;
 
 /**
  * Runs the {@link Step.Write} steps of one command, and prints their outcomes when it is closed, even after an
- * exception. If the sink keeps the order of a key, the records that follow a failed one of that key aren't tried.
+ * exception. If the sink preserves key order, the records that follow a failed record of the same key aren't attempted.
  */
 final class Writes implements AutoCloseable {
     /** What a plan does with one open record. */

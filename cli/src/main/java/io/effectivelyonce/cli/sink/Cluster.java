@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The Connect and Kafka clients of one run of the CLI. Each is created at its first use, and shared by connectors with
- * the same settings.
+ * The Connect and Kafka clients of one run of the CLI. Each is created on first use, and shared by connectors with the
+ * same settings.
  */
 public final class Cluster implements AutoCloseable {
     private final ClusterOptions options;
@@ -52,7 +52,9 @@ public final class Cluster implements AutoCloseable {
         return logins;
     }
 
-    /** Returns whether the operator has given a Kafka login, and so isn't expected to have the worker's secrets. */
+    /**
+     * Returns whether the operator has supplied Kafka credentials, and so isn't expected to have the worker's secrets.
+     */
     public boolean usesOperatorCredentials() {
         return options.commandConfig.isPresent();
     }
@@ -140,8 +142,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Returns settings that may read a source's topics. A source only writes them, so the source's login may lack that
-     * right.
+     * Returns settings that may read a source's topics. A source only writes them, so the source's credentials may lack
+     * that permission.
      */
     public ClientSettings loginToRead(Connector source, Collection<String> topics) {
         return firstThatMayRead(
@@ -150,7 +152,8 @@ public final class Cluster implements AutoCloseable {
 
     /** If no principal may read the topics, returns the first one, so that its use fails with the reason. */
     public ClientSettings firstThatMayRead(Collection<String> topics, List<Supplier<ClientSettings>> candidates) {
-        // The candidates are often the same login, and each question to a broker that hangs takes a whole timeout.
+        // The candidates often have the same credentials, and each request to an unresponsive broker takes a full
+        // timeout.
         List<ClientSettings> usable = candidates.stream()
                 .flatMap(login -> CommandException.valueOr(() -> Stream.of(login.get()), Stream.empty()))
                 .distinct()
@@ -169,8 +172,8 @@ public final class Cluster implements AutoCloseable {
 
     public TopicReader reader(ClientSettings settings) {
         if (!readers.containsKey(settings)) {
-            // This call fails with a clear message if the address or the login is wrong. It is outside the map's lock,
-            // so that several threads can wait for an unreachable broker at the same time.
+            // This call fails with a clear message if the address or the credentials are wrong. It is outside the map's
+            // lock, so that several threads can wait for an unreachable broker at the same time.
             admin(settings).topics();
         }
         return readers.computeIfAbsent(settings, absent -> new TopicReader(settings, report));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The command-line options that say where Connect and Kafka are, and how to log in to them. */
+/** The command-line options for the addresses and credentials of Connect and Kafka. */
 public final class ClusterOptions {
     @Option(
             names = "--connect",

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells whether a sink takes the offsets of one topic for those of another. Unlike validation, this check knows the
- * topics that a pattern has in Kafka, and also sees running connectors, which are not validated again.
+ * Checks whether a sink would confuse the offsets of one topic with those of another. Unlike validation, this check
+ * knows which topics in Kafka match a pattern, and also covers running connectors, which are not revalidated.
  *
- * @param findings a sentence with a fix for each option by which topics collide
- * @param urgent false if the findings are only warnings, because the sink is right while no two topics share a key
+ * @param findings a sentence with a fix for each option that makes topics collide
+ * @param urgent false if the findings are only warnings, because the sink is correct as long as no two topics share a
+ *     key
  * @param whyUnchecked why further topics may collide; empty if all of them were checked
  */
 public record CollidingTopics(List<String> findings, boolean urgent, Optional<String> whyUnchecked) {

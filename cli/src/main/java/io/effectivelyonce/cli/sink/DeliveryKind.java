@@ -1,6 +1,8 @@
 package io.effectivelyonce.cli.sink;
 
-/** What a sink with a delivery table sends, in the words that the CLI's messages use for it. */
+/**
+ * Whether a sink with a delivery table sends requests or emails, with the wording that the CLI's messages use for each.
+ */
 public enum DeliveryKind {
     REQUEST("request", "response", "the service may have processed it"),
     MAIL("email", "reply", "the mail server may have accepted it");

@@ -75,7 +75,7 @@ public final class EventSearch {
         return recordPositions;
     }
 
-    /** Returns whether --record or --id names the record. A record that is selected only by --key is not named. */
+    /** Returns whether --record or --id specifies the record. A record that is selected only by --key doesn't count. */
     public boolean names(ConsumerRecord<byte[], byte[]> record, RecordInspector sink) {
         return recordPositions.contains(RecordPosition.of(record)) || (!ids.isEmpty() && hasId(record, List.of(sink)));
     }

@@ -13,8 +13,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * A record of a topic, with its event ID and what one sink's target shows of it.
  *
  * @param unreadable the error of the converter or transform that fails on the record, whatever the target shows
- * @param content the hashes of what the sink gets after conversion
- * @param filtered whether today's configuration excludes the record, even if its event ID has a claim
+ * @param content the hashes of what the sink receives after conversion
+ * @param filtered whether the current configuration excludes the record, even if its event ID has a claim
  */
 public record InspectedRecord(
         ConsumerRecord<byte[], byte[]> raw,

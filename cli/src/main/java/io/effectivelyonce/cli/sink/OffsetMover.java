@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**
- * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That time tells
- * {@code status} that a replay is the reason for the lag, and the tasks' next commit replaces it.
+ * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That timestamp tells
+ * {@code status} that the lag is due to a replay. The tasks' next commit overwrites it.
  *
  * <p>Connect changes the JDBC sink's offsets table before Kafka's offsets, so that sink may read records again even if
- * Kafka has refused the move.
+ * Kafka has rejected the move.
  */
 public final class OffsetMover {
     private static final String PREFIX = "eo1 MOVED ";

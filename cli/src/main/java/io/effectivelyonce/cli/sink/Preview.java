@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Shows the statements, documents or requests that a sink makes of a record, with the secrets of its configuration
+ * Shows the statements, documents or requests that a sink generates for a record, with the secrets of its configuration
  * masked.
  */
 public record Preview(Sink sink, boolean showsValues) {

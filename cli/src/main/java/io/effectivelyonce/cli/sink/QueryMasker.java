@@ -10,7 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.types.Password;
 
-/** Hides each value in a URL's query that is configured with any fixed text, because that text may be a key. */
+/**
+ * Masks each query parameter of a URL whose configured value contains literal text, because that text may be an API
+ * key.
+ */
 final class QueryMasker {
     /**
      * Matches a parameter, whose text is the group, or skips a placeholder. An ampersand can begin the first parameter,

@@ -134,7 +134,10 @@ final class RecordDecoder {
         return TEXT_CONVERTER.matcher(converterName(option)).find();
     }
 
-    /** Returns whether values are read as text, and no option gives the converter another encoding than UTF-8. */
+    /**
+     * Returns whether values are read as text, and no option configures the converter with an encoding other than
+     * UTF-8.
+     */
     boolean readsUtf8() {
         return readsText(VALUE)
                 && !converterName(VALUE).contains("ByteArray")
@@ -191,7 +194,10 @@ final class RecordDecoder {
         }
     }
 
-    /** Converters wrap every failure in the same exception, so only its cause tells a bad record from a bad login. */
+    /**
+     * Converters wrap every failure in the same exception, so only its cause distinguishes an invalid record from
+     * invalid credentials.
+     */
     private static String rootCauseOf(Throwable failure) {
         Throwable root = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
@@ -220,8 +226,8 @@ final class RecordDecoder {
 
     /**
      * Returns a converter's options by the rest of their names: its class under the empty name, and the others under
-     * names such as {@code .schemas.enable}. A connector that names a converter inherits none of the worker's options
-     * for it.
+     * names such as {@code .schemas.enable}. A connector that specifies a converter inherits none of the worker's
+     * options for it.
      */
     private Map<String, String> converterOptions(String option) {
         return config.containsKey(option) ? ConfigFiles.under(option, config) : worker.under(option);

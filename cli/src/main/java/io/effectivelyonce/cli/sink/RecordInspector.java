@@ -40,8 +40,8 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Decodes Kafka records as one connector does, and asks the sink's own code what they write and what the target shows
- * of them.
+ * Decodes Kafka records as a connector does, and calls the sink's own code to determine what each record writes and
+ * what the target shows of it.
  */
 public final class RecordInspector {
 
@@ -90,7 +90,9 @@ public final class RecordInspector {
         return decoder.decode(raw);
     }
 
-    /** Decodes a record, gives it to the task and waits for its outcome. A record that can't be decoded is rejected. */
+    /**
+     * Decodes a record, passes it to the task and waits for its outcome. A record that can't be decoded is rejected.
+     */
     public DetachedTask.Result write(DetachedTask task, ConsumerRecord<byte[], byte[]> raw, Duration timeout) {
         try {
             return decode(raw)
@@ -161,8 +163,9 @@ public final class RecordInspector {
     }
 
     /**
-     * Returns whether the record's {@link #key} is one of the texts that the operator has typed. Refuses a string that
-     * fits two different keys of a topic, as when producers order the fields differently, or a value has a comma.
+     * Returns whether the record's {@link #key} is one of the strings that the operator has typed. Rejects a string
+     * that matches two different keys of a topic, as when producers order the fields differently, or a value has a
+     * comma.
      */
     boolean hasKey(ConsumerRecord<byte[], byte[]> raw, Set<String> typed) {
         Optional<String> text = key(raw).filter(typed::contains);

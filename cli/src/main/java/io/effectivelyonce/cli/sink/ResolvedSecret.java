@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A value that a config provider has put into a connector option.
+ * A value that a config provider has substituted into a connector option.
  *
- * @param forms matches the value, also in other letter case, and escaped for a URL, a form, JSON or HTML
+ * @param forms matches the value, ignoring case, and also when escaped for a URL, a form, JSON or HTML
  */
 record ResolvedSecret(String option, String reference, int length, Pattern forms) {
     /**
@@ -21,8 +21,8 @@ record ResolvedSecret(String option, String reference, int length, Pattern forms
     private static final int END = 200;
 
     /**
-     * Strips the value first, because a sink drops the line break at the end of a secret's file. A blank value gives no
-     * secret.
+     * Strips the value first, because a sink drops the line break at the end of a secret's file. A blank value yields
+     * no secret.
      */
     static Optional<ResolvedSecret> of(String option, String reference, String value) {
         int[] codePoints = value.strip().codePoints().toArray();

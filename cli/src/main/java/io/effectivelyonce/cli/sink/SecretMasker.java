@@ -20,7 +20,7 @@ import org.apache.kafka.common.config.ConfigDef;
  * located exactly in a URL, body or statement, the configured option is shown instead of that text.
  *
  * <p>A <em>reference</em> is a string such as {@code ${env:TOKEN}} in an option, and a <em>secret</em> is its value,
- * which is also found in escaped forms. A <em>part</em> is one text of the output, such as a URL. With
+ * which is also found in escaped forms. A <em>part</em> is one string in the output, such as a URL. With
  * {@code http.url=https://host/${env:TOKEN}}, the URL {@code https://host/abc} is shown as
  * {@code https://host/${env:TOKEN}}.
  */

@@ -39,8 +39,7 @@ import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /**
- * A connector of one of this project's sinks. Its secrets are resolved and its servers are contacted only when they are
- * needed.
+ * A connector that runs one of this project's sinks. It resolves its secrets and contacts its servers only on demand.
  */
 public final class Sink implements AutoCloseable {
     private final Connector connector;
@@ -97,7 +96,7 @@ public final class Sink implements AutoCloseable {
                 .toList();
     }
 
-    /** Runs a check of this sink. If it fails, the fallback is returned, and {@code --verbose} names the check. */
+    /** Runs a check of this sink. If it fails, the fallback is returned, and {@code --verbose} reports the check. */
     public <T> T check(String subject, Supplier<T> check, T fallback) {
         return cluster.report().check(subject + " of " + name(), check, fallback);
     }
@@ -224,7 +223,7 @@ public final class Sink implements AutoCloseable {
                         .toList();
     }
 
-    /** Kafka lists only the topics that a principal may describe, and the operator's login isn't the sink's. */
+    /** Kafka lists only the topics that a principal may describe, and the operator's credentials aren't the sink's. */
     public boolean mayHaveHiddenTopics() {
         return settings.has("topics.regex") && cluster.usesOperatorCredentials();
     }

@@ -11,7 +11,10 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.types.Password;
 
-/** Reads from the options of a sink how to log in to its database, which for requests is the delivery table's. */
+/**
+ * Derives the database connection settings from a sink's options. For the HTTP and SMTP sinks, this is the delivery
+ * table's database.
+ */
 public final class SinkDatabase {
     private static final String DELIVERY = "delivery.connection.";
     private static final String APPLICATION = "effectively-once";

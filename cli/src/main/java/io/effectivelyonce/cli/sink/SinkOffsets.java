@@ -8,7 +8,7 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A sink's committed offsets, and where Kafka will let the sink continue.
+ * A sink's committed offsets, and the offsets at which it will resume.
  *
  * @param reset the consumer's {@code auto.offset.reset}, which applies where no offset is committed or the topic no
  *     longer has it

@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a sink's options say that one of its tables is, for comparing that with another sink's. It must not be printed,
+ * The configured location of one of a sink's tables, for comparison with that of another sink. It must not be printed,
  * because its parts may come from secrets.
  *
- * @param url the JDBC URL without its query, which has mostly settings that don't choose the database
- * @param instance the instance of Cloud SQL, for which the URL names no host
- * @param searchPath the schemas of {@code currentSchema}; empty if the table's name has its schema
+ * @param url the JDBC URL without its query, which mostly contains settings that don't identify the database
+ * @param instance the Cloud SQL instance, whose URL contains no host
+ * @param searchPath the schemas of {@code currentSchema}; empty if the table's name includes its schema
  */
 public record TableAddress(String url, String instance, List<String> searchPath, String table) {
     private static final List<String> DEFAULT_PATH = List.of("public");

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Compares how two configurations of a sink spell its target. It asks no server. A reference without a value on this
- * machine equals no address.
+ * Compares the target addresses in two configurations of a sink, without contacting any server. A reference that can't
+ * be resolved on this machine matches no address.
  */
 public record TargetSpelling(Sink file, Sink running) {
     private static final List<String> TARGET_OPTIONS =

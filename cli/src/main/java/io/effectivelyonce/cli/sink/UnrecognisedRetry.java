@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.sink;
 
 /**
- * The reason why a sink took a producer's retry for a new event.
+ * The reason why a sink treated a producer's retry as a new event.
  *
  * @param withSameKey whether the sink only sent a request again under the same idempotency key, so that the service
  *     ignores it

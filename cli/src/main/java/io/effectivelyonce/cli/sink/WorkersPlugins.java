@@ -19,8 +19,8 @@ import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 
 /**
- * Creates a connector's converters and transforms, and refuses one whose version or options differ from those on the
- * workers.
+ * Creates a connector's converters and transforms, and rejects any plugin whose version or options differ from those on
+ * the workers.
  */
 final class WorkersPlugins {
 
@@ -47,7 +47,7 @@ final class WorkersPlugins {
      * Loads and configures a plugin. A plugin from the plugin path must have the workers' version. For one of Kafka's
      * plugins from the CLI's jars, each given option must exist either in both versions or in neither.
      *
-     * @param definition gives the options that the plugin defines
+     * @param definition returns the options that the plugin defines
      */
     <T> T create(
             Class<T> kind,

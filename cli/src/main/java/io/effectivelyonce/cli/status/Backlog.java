@@ -20,10 +20,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/**
- * The records that a sink has yet to commit, with what its tasks have said about themselves in the metadata of their
- * committed offsets.
- */
+/** The records that a sink has yet to commit, and the status that its tasks have reported in their commit metadata. */
 final class Backlog {
     /** A task rounds the time in its commit metadata down to whole minutes, so it can look older by this much. */
     private static final Duration METADATA_PRECISION = Duration.ofMinutes(1);

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names the servers in a connector's configuration by host and port, and tests whether they accept a TCP connection.
+ * Extracts the hosts and ports of the servers in a connector's configuration, and tests whether they accept a TCP
+ * connection.
  */
 final class ConnectorServers {
     private static final String SMTP_HOST = "smtp.host";
@@ -29,7 +30,7 @@ final class ConnectorServers {
     private static final List<String> PROXY_OPTIONS = List.of("proxy.host", "http.proxy.host");
     /**
      * Finds each URL of a comma-separated list. Group 1 is the scheme, such as {@code jdbc:postgresql}, and group 2 is
-     * the hosts with their ports, such as {@code a:5432,b}. A login before them is left out.
+     * the hosts with their ports, such as {@code a:5432,b}. Any credentials before them are excluded.
      */
     private static final Pattern AUTHORITY =
             Pattern.compile("(?:^|,)\\s*([a-z:-]+)://(?:[^/?#]*@)?((?:[^/?#,]|,(?![^/]*://))+)");

@@ -72,7 +72,7 @@ public final class ConnectorStatus {
         add(new Notice(kind, text, urgent));
     }
 
-    /** Names a check that is left out, because the CLI uses the operator's credentials and lacks the worker's files. */
+    /** Reports a check that is skipped because the CLI uses the operator's credentials and lacks the worker's files. */
     void addUnchecked(String what) {
         addNonUrgent(Notice.Kind.NOT_CHECKED, what + ", without the worker's secrets and settings");
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks whether Kafka has removed dead letters from a sink's queue, or will. Connect creates the DLQ with the brokers'
- * default retention.
+ * Checks whether Kafka has removed dead letters from a sink's DLQ, or is going to. Connect creates the DLQ with the
+ * brokers' default retention.
  */
 public final class DeadLetterRetention {
     private DeadLetterRetention() {}
@@ -32,7 +32,7 @@ public final class DeadLetterRetention {
                     "it isn't known whether " + queue + " keeps its dead letters; grant DescribeConfigs on it", true);
         }
         // A limit that the operator has set on the topic is urgent only while it threatens a dead letter. A compacted
-        // queue also refuses records without a key.
+        // DLQ also rejects records without a key.
         boolean urgent = hasOpenDeadLetters
                 || retention.get().isByDefault()
                 || retention.get().compacts();

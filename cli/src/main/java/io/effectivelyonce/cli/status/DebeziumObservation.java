@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the CLI has seen while it watched a Debezium connector, and the verdict that follows from that alone. A recent
- * offset proves that the connector publishes. Without one, its topics tell whether it catches up or is stuck.
+ * The result of watching a Debezium connector, and the verdict that follows from that observation alone. A recent
+ * offset proves that the connector is publishing. Without a recent offset, its topics show whether it is catching up or
+ * stuck.
  *
- * @param maxAge the age that the offset of a healthy connector can reach
+ * @param maxAge the maximum age of a healthy connector's offset
  * @param before the offsets at the start of the watch
  * @param after the offsets at the end of the watch
  */

@@ -18,8 +18,8 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Watches a running Debezium connector for PostgreSQL, so that {@link DebeziumObservation} can judge whether it
- * publishes.
+ * Watches a running Debezium connector for PostgreSQL, so that {@link DebeziumObservation} can determine whether it is
+ * publishing.
  */
 record DebeziumWatcher(Connector connector, Cluster cluster, Heartbeats heartbeats) {
     static final String PAGE = "docs/operating/troubleshooting.md#debezium-publishes-nothing";

@@ -12,8 +12,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Judges the topics of a sink that have never had a record. A source creates a topic only with its first event, so a
- * topic may be missing if it is left to a source. Such a topic is a problem only if it seems misspelt.
+ * Checks those of a sink's topics that have never contained a record. A source creates a topic only when it publishes
+ * the first event, so a topic that a source is expected to create may legitimately be missing. Such a topic is a
+ * problem only if its name appears to be misspelt.
  */
 public final class EmptyTopics {
     private final Sink sink;

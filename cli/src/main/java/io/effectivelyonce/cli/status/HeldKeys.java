@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Reports the keys that wait for a repair. Their rows show them even if the DLQ has lost their dead letters. */
+/** Reports the blocked keys that await a repair. Their rows reveal them even if the DLQ has lost their dead letters. */
 final class HeldKeys {
     private static final String RETENTION = "dedupe.retention.ms";
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Asks the search server why the index of a waiting record takes no writes. */
+/** Queries the search server to find out why a waiting record's index doesn't accept writes. */
 final class IndexHealth {
     /** With {@code local}, a node responds although its cluster has no master. */
     private static final String SETTINGS = "?flat_settings=true&local=true&filter_path=*.settings,*.aliases";

@@ -8,14 +8,14 @@ import java.util.Set;
  *
  * @param text the finding and its fix
  * @param urgent true if the finding makes {@code status} exit with 1, and false if it is only advice
- * @param isAlwaysShown false for advice, which the text output has only with {@code --verbose}
+ * @param isAlwaysShown false for advice, which the text output includes only with {@code --verbose}
  */
 public record Notice(Kind kind, String text, boolean urgent, boolean isAlwaysShown) {
     private static final Set<Kind> ALWAYS_SHOWN = Set.of(Kind.LOST, Kind.NOT_PENDING, Kind.NOT_CHECKED, Kind.WARNING);
 
     /**
-     * The subjects of notices, in the order in which they are printed. Each names a line, a JSON member and a metric's
-     * label.
+     * The subjects of notices, in the order in which they are printed. Each is the name of a line, a JSON member and a
+     * metric's label.
      */
     public enum Kind {
         RATE,

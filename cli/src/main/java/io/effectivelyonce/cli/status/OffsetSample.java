@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The offsets that a Debezium connector had lately committed when the CLI asked.
+ * A Debezium connector's most recently committed offsets at the time of a query.
  *
- * @param databaseTime the time of the question on the database's clock, which also gives the offsets their times
+ * @param databaseTime the time of the query on the database's clock, which is also the source of the offsets'
+ *     timestamps
  * @param isStarting whether a session in the database shows that the connector can't have a recent offset yet
  */
 record OffsetSample(List<DebeziumOffset> offsets, Instant databaseTime, boolean isStarting) {

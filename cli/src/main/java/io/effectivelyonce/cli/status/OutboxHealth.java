@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Diagnoses the polling outbox source from its table. The source counts as moving only if the CLI has seen it publish a
- * row.
+ * Diagnoses the polling outbox source from its table. The source counts as making progress only if the CLI has seen it
+ * publish a row.
  *
  * @param rows the counts of the table's rows at the start of the check
  */
@@ -128,7 +128,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
     }
 
     /**
-     * Returns a health that names the unpublished rows after the cause, and that began with the oldest of these rows.
+     * Returns a health that lists the unpublished rows after the cause, and that began with the oldest of these rows.
      */
     private Health withBacklog(Health.State state, String cause, String fix) {
         return new Health(state, cause + rows.line(), fix, rows.oldest().map(Instant.now()::minus));

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Checks that the publication of a Debezium connector for PostgreSQL has the tables that the connector lists. */
+/** Checks that the publication of a Debezium connector for PostgreSQL includes the tables that the connector lists. */
 final class PublicationHealth {
     private static final String VIA_ROOT = "(publish_via_partition_root = true)";
 

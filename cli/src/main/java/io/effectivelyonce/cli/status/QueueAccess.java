@@ -7,14 +7,17 @@ import io.effectivelyonce.cli.sink.Sink;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;
 
-/** Asks Kafka whether a sink may write its queue, because Connect drops a bad record that the DLQ refuses. */
+/**
+ * Checks with Kafka whether a sink is allowed to write to its DLQ, because Connect drops an invalid record if that
+ * write is denied.
+ */
 final class QueueAccess {
     private static final String HARM = "Connect drops bad records while it can't write ";
 
     private QueueAccess() {}
 
     static Optional<Notice> of(Sink sink) {
-        // Kafka says nothing of an absent queue, which Connect creates when the first task starts.
+        // Kafka reports nothing about a missing DLQ, which Connect creates when the first task starts.
         return DeadLetterQueue.ranges(sink).stream()
                 .findAny()
                 .flatMap(range -> check(sink, range.partition().topic()));

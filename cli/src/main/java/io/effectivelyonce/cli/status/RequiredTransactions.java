@@ -5,8 +5,8 @@ import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
 
 /**
- * Finds a source that requires transactions which its worker lacks. Connect checks that only when it gets a
- * configuration, so the source goes on without them if the workers turn their support off later.
+ * Detects a source that requires exactly-once support on a worker that has it disabled. Connect checks this only when a
+ * configuration is submitted, so the source keeps running without transactions if support is disabled later.
  */
 final class RequiredTransactions {
     private static final String SUPPORT = "exactly.once.source.support";

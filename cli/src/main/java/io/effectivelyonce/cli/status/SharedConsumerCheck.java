@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class SharedConsumerCheck {
     private SharedConsumerCheck() {}
 
-    /** Returns a sentence that names the other connector and the fix; empty if the sink shares neither name. */
+    /** Returns a sentence that states the other connector and the fix; empty if the sink shares neither name. */
     public static Optional<String> conflict(Sink sink) {
         for (Connector other : sink.connector().isDeployed() ? sink.cluster().deployed() : List.<Connector>of()) {
             if (other.name().equals(sink.name()) || other.is("STOPPED")) {

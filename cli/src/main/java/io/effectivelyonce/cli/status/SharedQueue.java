@@ -5,13 +5,13 @@ import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.List;
 
-/** Advises how to replace a sink's queue, and names the other connectors whose dead letters that would lose. */
+/** Advises how to replace a sink's DLQ, and lists the other connectors whose dead letters would be lost with it. */
 final class SharedQueue {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
 
     private SharedQueue() {}
 
-    /** Returns the advice to replace the sink's queue with an empty one, with what that loses. */
+    /** Returns advice on replacing the sink's DLQ with an empty one, including what would be lost. */
     static String replacement(Sink sink) {
         return "stop the sink, check that no new one has arrived, delete the DLQ, whose records are then lost, and"
                 + " create it with retention.ms=-1 and message.timestamp.type=CreateTime" + precaution(sink);

@@ -21,17 +21,17 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and their commit metadata, in
- * which a task says why it waits. It queries the target last.
+ * which a task reports why it is waiting. It queries the target last.
  *
  * <p>Three terms come from {@link Backlog}. A waiting record is the first uncommitted one of its partition. It is
  * overdue if a healthy task would have committed it by now. Metadata is recent if it is as new as a healthy task's.
  *
- * <p>The target is the server on which the effects happen. The store is the server with the sink's tables or indices;
+ * <p>The target is the server to which events are applied. The store is the server with the sink's tables or indices;
  * for a sink that sends requests, it is a separate database. {@code backlog.ranges} has the offsets of each partition
  * of the sink's topics, so a range that ends at 0 has never had a record.
  *
- * @param unresolved tells whether the operator has dealt with all dead letters
- * @param topicsOfTables asks the sources for the topics of their tables
+ * @param unresolved reports whether the operator has resolved all dead letters
+ * @param topicsOfTables queries the sources for the topics of their tables
  */
 record SinkHealth(
         Sink sink,

@@ -20,15 +20,15 @@ import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Diagnoses a connector that is none of our sinks. A source stays RUNNING in Connect while it retries, so its database
- * is queried too.
+ * Diagnoses a connector that is not one of this project's sinks. A source stays RUNNING in Connect while it retries, so
+ * its database is queried too.
  *
- * <p>A {@link Health} has a state, a cause and a fix, and needs attention exactly if it has a fix. The state RUNNING
- * means that no check has found a problem. {@code reported} is the problem that Connect itself reports, such as a
- * failed or paused task, and is empty if there is none.
+ * <p>A {@link Health} has a state, a cause and a fix, and needs attention if and only if it has a fix. The state
+ * RUNNING means that no check has found a problem. {@code reported} is the problem that Connect itself reports, such as
+ * a failed or paused task, and is empty if there is none.
  */
 final class SourceHealth {
-    /** Names in messages what can't be checked without a login to the database. */
+    /** Describes, for messages, what can't be checked without database credentials. */
     private static final String CHECKS_THAT_NEED_LOGIN = "its offset and its database";
 
     private static final String NO_FIX = "";
@@ -64,7 +64,7 @@ final class SourceHealth {
         WorkerConfig worker = cluster.worker();
         Connector connector = status.connector;
         Optional<Health> reported = ConnectHealth.of(connector);
-        // An operator who gives the CLI a separate Kafka login isn't expected to have the worker's secrets.
+        // An operator who runs the CLI with separate Kafka credentials isn't expected to have the worker's secrets.
         boolean lacksWorkersSecrets = cluster.usesOperatorCredentials()
                 && connector.isDeployed()
                 && CommandException.fails(() -> SourceDatabase.login(connector, worker));
@@ -92,7 +92,7 @@ final class SourceHealth {
 
     /**
      * Checks the database, then the connector's offset, and then whether a task reads the slot. Connectors other than
-     * Debezium's come here too. The CLI knows no database login for them, so they keep what Connect reports.
+     * Debezium's come here too. The CLI has no database credentials for them, so they keep what Connect reports.
      */
     private static Health diagnoseDebezium(ConnectorStatus status, Cluster cluster, Optional<Health> reported)
             throws SQLException {

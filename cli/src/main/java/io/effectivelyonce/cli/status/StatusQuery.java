@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Asks for the status of connectors, and asks again while their tasks may only be on the way to another worker. All
- * connectors of one query share the time for that, so that their waits don't add up. This class is thread-safe.
+ * Queries the status of connectors, and retries while their tasks may merely be moving to another worker. All
+ * connectors in one query share a single deadline, so that their waits don't add up. This class is thread-safe.
  */
 public final class StatusQuery {
     /** A task that has no worker for longer than this is not in an ordinary rebalance. */

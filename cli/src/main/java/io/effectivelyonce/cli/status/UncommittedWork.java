@@ -9,8 +9,8 @@ import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Tells a task that has restarted from one that is held up. Both have overdue records and no recent commit, but the
- * first has written those records, and only waits for Connect's next commit.
+ * Distinguishes a restarted task from a stalled task. Both have overdue records and no recent commit, but a restarted
+ * task has already written those records, and is only waiting for Connect's next commit.
  */
 final class UncommittedWork {
     /** No restart explains why a record that was written stays uncommitted for longer. */

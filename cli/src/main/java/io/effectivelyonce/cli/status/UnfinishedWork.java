@@ -11,7 +11,7 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** The findings of {@code status} that matter before another consumer continues at a sink's offsets. */
+/** The findings of {@code status} that matter before another consumer takes over from a sink's offsets. */
 public final class UnfinishedWork {
     private static final Set<Health.State> BLOCKED =
             Set.of(Health.State.STUCK, Health.State.FAILED, Health.State.UNASSIGNED);

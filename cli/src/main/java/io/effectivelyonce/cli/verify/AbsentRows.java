@@ -8,7 +8,7 @@ import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
 import java.time.Instant;
 
-/** Grades the outbox rows whose records were not found in Kafka, and gives the reason and the fix for each. */
+/** Grades the outbox rows whose records were not found in Kafka, and reports the reason and the fix for each. */
 final class AbsentRows {
     private final Connector connector;
     private final TopicSearch search;

@@ -7,8 +7,8 @@ import io.effectivelyonce.source.config.RouterOptions;
 import java.util.List;
 
 /**
- * Finds the binary columns of Debezium's outbox whose bytes StringConverter replaces with the description of a buffer.
- * The router can't find them, because Connect doesn't tell a transform which converters follow it.
+ * Finds binary columns in a Debezium outbox for which StringConverter would publish a description of the buffer instead
+ * of the bytes. The router can't detect this, because Connect doesn't tell a transform which converters follow it.
  */
 record BinaryColumnCheck(Settings debezium, RouterOptions router, Tally tally) {
 

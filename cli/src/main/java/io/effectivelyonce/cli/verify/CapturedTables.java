@@ -65,7 +65,7 @@ public record CapturedTables(Connector debezium, WorkerConfig worker) {
                 && RawOptions.list(options, kind + ".exclude.list").stream().noneMatch(matches);
     }
 
-    /** @param origin names the option, because a pattern from a config provider must not be printed */
+    /** @param origin the name of the option, because a pattern from a config provider must not be printed */
     static boolean matches(Object name, String pattern, String origin) {
         try {
             return name.toString().matches("(?i)" + pattern);

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Waits until Debezium or a sink has processed all changes that exist now. Before that, a missing row may simply be on
- * its way.
+ * Waits until Debezium or a sink has processed all changes that exist now. Before that, a missing row may simply be in
+ * transit.
  */
 record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection database) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -44,7 +44,7 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
             SELECT CASE WHEN NOT active THEN 'BEHIND' WHEN confirmed_flush_lsn >= ?::text::pg_lsn THEN 'CONFIRMED'
                 WHEN (SELECT sent_lsn FROM pg_stat_replication WHERE pid = active_pid) >= ?::text::pg_lsn THEN 'SENT'
                 ELSE 'BEHIND' END FROM pg_replication_slots WHERE slot_name = ?""";
-    /** Returns a row if MySQL has sent its whole binary log to a reader with this login. */
+    /** Returns a row if MySQL has sent its whole binary log to a reader with these credentials. */
     private static final String SENT_ALL = """
             SELECT 1 FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%' AND state LIKE '%has sent all%'
                 AND user = substring_index(user(), '@', 1)""";

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The SQL for single columns of a {@link SqlTable}, whose alias is {@code t}. {@link #asText} reads a value as text,
- * and {@link #argument} turns that text back into a parameter. For example, MySQL's {@code BIT} value 11111111 is read
- * as "FF", and is found again with the number 255.
+ * Builds the SQL for individual columns of a {@link SqlTable}, whose alias is {@code t}. {@link #asText} reads a value
+ * as text, and {@link #argument} turns that text back into a parameter. For example, MySQL's {@code BIT} value 11111111
+ * is read as "FF", and is found again with the number 255.
  */
 final class ColumnSql {
     /** The type of a computed column, whose name is its SQL. */

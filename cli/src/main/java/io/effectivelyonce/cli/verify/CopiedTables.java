@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Checks the source tables that a sink copies into a database without storing event IDs. Their records leave no trace
- * but the rows, so the rows that those records have changed are compared with the source.
+ * Checks the source tables that a sink replicates into a database without storing event IDs. The rows are the only
+ * trace of their records, so the rows that those records changed are compared with the source.
  */
 final class CopiedTables {
     /** Once this many keys are kept of all tables, the next table with a new key is compared whole instead. */

@@ -8,8 +8,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Reads the table or index into which a sink copies a source table. Rows are identified by the source's primary key, in
- * its canonical form.
+ * Reads the table or index into which a sink replicates a source table. Rows are identified by the source's primary
+ * key, in its canonical form.
  */
 interface CopyReader extends AutoCloseable {
     /** Returns why the copy's rows can't be found by the source's key; empty if they can. */
@@ -48,7 +48,9 @@ interface CopyReader extends AutoCloseable {
         return false;
     }
 
-    /** Names what the sink has stored of a delete, for a key that {@link #find} has just passed on without a row. */
+    /**
+     * Describes what the sink has stored about a delete, for a key that {@link #find} has just passed on without a row.
+     */
     default Optional<String> rememberedDelete(List<String> key) {
         return Optional.empty();
     }
@@ -58,7 +60,7 @@ interface CopyReader extends AutoCloseable {
 
     /**
      * Returns the statement or bulk action with which an operator can delete a row that {@link #find} has returned. It
-     * names the row's version, so that it spares a row that the sink has written since.
+     * specifies the row's version, so that it spares a row that the sink has written since.
      */
     String deletion(List<String> key, TableRow row);
 

@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Finds the events of an outbox that were first published after a higher version of their key. That happens if the
- * application inserts its rows in another order than their versions have, which neither relay can correct.
+ * application inserts its rows out of version order, which neither relay can correct.
  */
 final class FallingVersionCheck {
     private static final int NAMED_FALLS = 3;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The event IDs of a period's first record in each partition of an outbox's topics. If no outbox has the row of such a
- * sample, rows were deleted.
+ * Samples the event ID of a period's first record in each partition of an outbox's topics. If no outbox contains the
+ * row for a sample, rows have been deleted.
  */
 final class FirstRecordSamples {
     private final Set<String> idsWithoutRow = new HashSet<>();

@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A source table whose changes Debezium publishes and a sink copies into another table or an index.
+ * A source table whose changes Debezium publishes and a sink replicates into another table or an index.
  *
  * @param topic the topic to which Debezium writes the table's changes
  * @param routed the name of the topic after the sink's transforms
- * @param login Debezium's login to the source's database
+ * @param login Debezium's credentials for the source database
  */
 record FollowedTable(
         Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {

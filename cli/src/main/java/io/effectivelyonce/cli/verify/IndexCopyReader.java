@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads the index into which the Elasticsearch sink copies a source table. A document's ID joins the values of the
+ * Reads the index into which the Elasticsearch sink replicates a source table. A document's ID joins the values of the
  * key's columns, sorted by name.
  */
 final class IndexCopyReader implements CopyReader {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Reads the documents and the IDs of an index, and fails at any response that may lack some of them. A gateway's page
+ * Reads the documents and the IDs of an index, and fails on any response that may be incomplete. A gateway's error page
  * or a missing shard would otherwise look like an index without extra documents.
  */
 record IndexScan(SearchCluster cluster, String index) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The ingest pipelines through which documents go on their way into an index. */
+/** The ingest pipelines that process documents before they are indexed. */
 final class IngestPipelines {
     private static final ObjectMapper JSON = new ObjectMapper();
 

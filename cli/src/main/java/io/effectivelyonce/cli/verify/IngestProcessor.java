@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A step of an ingest pipeline. A field counts as written only if the options show it, because a field that is wrongly
- * compared causes a visible difference, whereas one that is wrongly left out hides differences.
+ * A step of an ingest pipeline. A field counts as written only if the processor's options show that it is. Wrongly
+ * comparing a field causes a visible difference, whereas wrongly excluding it hides differences.
  */
 record IngestProcessor(String type, JsonNode options) {
     /** These processors write to their option {@code field} unless they have a {@code target_field}. */

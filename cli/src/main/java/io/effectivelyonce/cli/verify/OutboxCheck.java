@@ -32,13 +32,13 @@ import java.util.regex.Pattern;
  * Checks that each outbox row of a period is in its topic, is in the quarantine topic, or is still waiting to be
  * published.
  *
- * <p>This class finds the outbox tables and reads their rows, and {@link PublicationCheck} seeks those rows in Kafka.
- * Both count in the {@link Tally}, where {@code tally.fail} fails the run, and {@code tally.leaveOut} only reports what
- * wasn't checked.
+ * <p>This class finds the outbox tables and reads their rows, and {@link PublicationCheck} searches for those rows in
+ * Kafka. Both record their results in the {@link Tally}, where {@code tally.fail} fails the run, and
+ * {@code tally.leaveOut} only reports what wasn't checked.
  *
- * <p>The <em>period</em> lasts from {@code since} until now, and an outbox's <em>period column</em> has the time by
- * which its rows are chosen. The <em>router</em> is the transform whose options say which topic and event ID a row's
- * record gets.
+ * <p>The <em>period</em> lasts from {@code since} until now, and an outbox's <em>period column</em> holds the timestamp
+ * by which its rows are selected. The <em>router</em> is the transform whose options determine the topic and event ID
+ * of a row's record.
  */
 final class OutboxCheck {
     private static final String INCLUDED = "table.include.list";
@@ -137,8 +137,8 @@ final class OutboxCheck {
         if (names.isEmpty()) {
             throw new CommandException(INCLUDED + " specifies no outbox");
         }
-        // A Connect predicate may tell the outbox from the other tables, but the CLI doesn't evaluate it. Instead, each
-        // table that has the router's column for the topic counts as an outbox.
+        // A Connect predicate may distinguish the outbox from the other tables, but the CLI doesn't evaluate it.
+        // Instead, each table that has the router's column for the topic counts as an outbox.
         boolean needsPredicate = names.size() > 1 && router.containsKey("predicate") && !router.containsKey(INCLUDED);
         List<OutboxReader> readers = names.stream()
                 .map(name -> new SqlTable(database, name))

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that the outbox rows that it is given have records in Kafka.
+ * Checks that the given outbox rows have records in Kafka.
  *
  * <p>The rows are put into {@code search.sought}. Each read of the {@link TopicSearch} counts the rows that it finds,
  * and removes them from that map. {@link AbsentRows} grades the rows that remain.

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Chooses the offsets that are checked in each partition of a sink: those of the period, and before them those that the
- * sink has yet to read, or has handled only during the period.
+ * Selects the offsets to check in each partition of a sink. These are the offsets in the period, plus any earlier
+ * offsets that the sink has yet to read or processed only during the period.
  */
 final class RangesToCheck {
     private final Sink sink;

@@ -21,12 +21,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Grades a sink's records, and counts them in the tally.
  *
- * <p>The <i>first record</i> of an ID is the one that made its claim. If the target shows nothing of a record that the
- * sink has read, the record's gap says why: with {@code MISSING} there should be a trace, and with {@code UNRECORDED}
- * none is expected, because the sink records nothing or began to record later.
+ * <p>The <i>first record</i> of an ID is the one that wrote its claim. If the target shows nothing of a record that the
+ * sink has read, the record's gap explains why: with {@code MISSING} there should be a trace, and with
+ * {@code UNRECORDED} none is expected, because the sink records nothing or began to record later.
  *
  * <p>The run fails for the grades WRONG and UNKNOWN (evidence is missing). It only reports the grades PENDING (a later
- * or another run can tell) and UNCHECKABLE (no run can).
+ * or another run can decide) and UNCHECKABLE (no run can).
  */
 final class RecordCounter {
     private final Sink sink;

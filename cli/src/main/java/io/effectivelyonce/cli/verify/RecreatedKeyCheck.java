@@ -26,12 +26,12 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Finds the records that follow their key's delete in the same partition with a version that the delete makes stale,
- * and that repeat no earlier record. Such a record is either late, or creates its key again with versions that have
- * restarted. The sink drops it in both cases, and only the operator can tell them apart.
+ * Finds records that follow their key's delete in the same partition, are stale compared with that delete, and don't
+ * duplicate an earlier record. Such a record is either out of order, or recreates its key with restarted versions. The
+ * sink drops it in both cases, and only the operator can distinguish them.
  *
  * <p>The delete may be much older than the period, and reading whole topics is slow. So {@link #add} only collects the
- * suspect rows, and {@link #finish} reads the history of those rows if there are any. A row stands for a document too.
+ * suspect rows, and {@link #finish} reads the history of those rows if there are any. "Row" also covers documents.
  */
 final class RecreatedKeyCheck {
     private static final int MAX_REMEMBERED_ROWS = 200_000;

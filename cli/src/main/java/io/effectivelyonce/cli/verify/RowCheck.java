@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Compares a copy with its source table while both are being written. A difference counts as wrong only if the copy's
- * row is still the same after Debezium and the sink have caught up.
+ * Compares a CDC replica with its source table while both are being written. A difference counts as wrong only if the
+ * replica's row is still unchanged after Debezium and the sink have caught up.
  */
 final class RowCheck {
     /** At most this many differing rows are held in memory before they are compared again. */

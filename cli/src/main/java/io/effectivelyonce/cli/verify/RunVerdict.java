@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.verify;
 import io.effectivelyonce.cli.verify.Tally.Grade;
 import java.util.List;
 
-/** The result of a run of {@code verify}, which gives its last line and its exit code. */
+/** The result of a run of {@code verify}, which determines its last line and its exit code. */
 enum RunVerdict {
     /** Nothing is wrong, and nothing was left out. */
     COMPLETE,

@@ -45,9 +45,9 @@ import java.util.stream.Stream;
  * WHERE (t.`a` > ? OR t.`a` = ? AND t.`b` > ?) ORDER BY t.`a`, t.`b` LIMIT 1000
  * }</pre>
  *
- * <p>A key is a list of texts, one for each of its columns. It is <em>canonical</em> if each text has the one spelling
- * that {@link ValueKind#canonical} gives all texts of a value, so that keys from different servers can be compared.
- * {@link ColumnSql} turns values into texts and back.
+ * <p>A key is a list of strings, one for each of its columns. It is <em>canonical</em> if each string is in the normal
+ * form that {@link ValueKind#canonical} produces, so that keys from different servers can be compared.
+ * {@link ColumnSql} converts values to strings and back.
  */
 final class SqlTable {
     static final int PAGE = 1_000;
@@ -446,7 +446,7 @@ final class SqlTable {
             }
             try (PreparedStatement query = connection.prepareStatement(sql)) {
                 for (int i = 0; i < arguments.size(); i++) {
-                    // A string is sent without a type, so that the server gives it the column's type.
+                    // A string is sent without a type, so that the server infers the column's type.
                     query.setObject(
                             i + 1, arguments.get(i), arguments.get(i) instanceof String ? Types.OTHER : Types.BINARY);
                 }

@@ -20,14 +20,14 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Fails a period in which the sink has dropped every record as stale, unless those records repeat earlier ones. That is
- * what happens when the producer's versions have begun again, and the target gets no more updates.
+ * Fails a period in which the sink has dropped every record as stale, unless those records duplicate earlier ones. This
+ * happens when the producer's versions have restarted, so that the target no longer receives updates.
  *
  * <p>The period is the offsets that {@code verify} checks. A change is one version of one row or document, and is stale
  * if the target already has a higher version.
  *
- * <p>{@link #add} collects the suspect changes until a record may have been applied. If none had, {@link #finish}
- * removes the suspects that have a harmless explanation, and fails the period if any is left.
+ * <p>{@link #add} collects the suspect changes until it sees a record that may have been applied. If there was no such
+ * record, {@link #finish} removes the suspects that have a harmless explanation, and fails the period if any is left.
  */
 final class StalePeriodCheck {
     /** This bounds the memory. Further changes are not kept as suspects. */

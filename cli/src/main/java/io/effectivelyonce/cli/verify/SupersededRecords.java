@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Checks the records whose document in the index has a higher version. Such a record is correct only if a newer record
- * explains that version, which a manual edit raises too.
+ * explains that version, because a manual edit also increases it.
  */
 final class SupersededRecords {
     private static final int MAX_DOCUMENTS = 100_000;

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the database table into which the JDBC sink copies a source table. */
+/** Reads the database table into which the JDBC sink replicates a source table. */
 final class TableCopyReader implements CopyReader {
     private final Sink sink;
     private final OnDemandConnection database;

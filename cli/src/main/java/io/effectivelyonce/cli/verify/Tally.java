@@ -147,7 +147,7 @@ final class Tally {
         return omittedExamples;
     }
 
-    /** Names a part of the pipeline that can't be checked even if it is healthy. The run can still succeed. */
+    /** Reports a part of the pipeline that can't be checked even if it is healthy. The run can still succeed. */
     void leaveOut(String what) {
         leftOut.add(what);
     }
@@ -163,7 +163,7 @@ final class Tally {
     }
 
     /**
-     * Names a part of the pipeline that should have been checked and wasn't, with the reason. The run then exits with
+     * Reports a part of the pipeline that should have been checked and wasn't, with the reason. The run then exits with
      * 1.
      */
     void fail(String what, String why) {

@@ -32,10 +32,10 @@ import org.apache.kafka.common.TopicPartition;
  * row from the set.
  *
  * <p>For each search, the caller fills {@link #sought}, calls {@link #begin}, calls {@link #searchNew} any number of
- * times, and ends with {@link #searchLast}. The rows that are then still sought are not in Kafka, and the caller
- * removes them.
+ * times, and ends with {@link #searchLast}. The rows that remain afterwards are not in Kafka, and the caller removes
+ * them.
  *
- * <p>The <i>quarantine</i> is the topic that gets invalid rows in place of their own topic.
+ * <p>The <i>quarantine</i> is the topic that receives invalid rows instead of their own topic.
  */
 final class TopicSearch {
     /**

@@ -21,8 +21,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * Finds the updates that table mode has dropped after a change of {@code version.from}. They have claims like any
  * applied event, but their rows have a higher version that no record in Kafka explains.
  *
- * <p>The check can't see an update whose new version equals the row's old one, nor a change of the option that Kafka
- * has compacted out of the config topic.
+ * <p>The check can't detect an update whose new version equals the row's old version, or a change of the option that
+ * Kafka has compacted out of the config topic.
  */
 final class VersionSourceCheck {
     private static final String OPTION = "version.from";

@@ -28,13 +28,13 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * One attempt to send a batch: as one request, or in parts if the whole fails. Afterwards each operation is completed,
- * rejected, left for an unavailable index, or left to retry.
+ * rejected, deferred because its index is unavailable, or left for a retry.
  *
  * <p>Records must not go to the dead letter queue because a server or proxy rejects every request. So when a whole
- * request fails, a {@link NoOpBulkRequest} is sent to the node where it failed, and the request is split only if the
- * node accepts the probe. A single operation is sent twice in a row before the probe. If requests and probes
- * alternated, a load balancer with one broken server could send all requests there and all probes to another server. If
- * the operation fails again, {@link PoisonPillDetector} decides about the record.
+ * request fails, a {@link NoOpBulkRequest} is sent as a probe to the node where it failed, and the request is split
+ * only if the node accepts the probe. A single operation is sent twice in a row before the probe. If requests and
+ * probes alternated, a load balancer with one broken server could send all requests there and all probes to another
+ * server. If the operation fails again, {@link PoisonPillDetector} decides whether to reject the record.
  */
 final class BulkAttempt {
     private final BulkClient client;

@@ -14,13 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Classifies the server's result for one operation, first by its status, because error types differ between server
+ * Classifies the server's result for one operation, primarily by its status, because error types differ between server
  * versions.
  *
  * <p>A version conflict counts as success. If the versions are equal, the document may not be on disk or on the
- * replicas yet, because the server waits for both only when an operation succeeds. {@link ShardSync} makes sure of it.
- * A newer version belongs to another record, which has its own result. Not every status 409 is a version conflict: a
- * pipeline whose model isn't deployed also causes it.
+ * replicas yet, because the server waits for both only when an operation succeeds. {@link ShardSync} confirms that it
+ * is durable. A newer version belongs to another record, which has its own result. Not every status 409 is a version
+ * conflict: a pipeline whose model isn't deployed also causes it.
  */
 final class BulkItemClassifier {
     /** Finds the last match, because the message contains the ID before it, and the ID may contain anything. */

@@ -10,7 +10,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs each bulk request at DEBUG, and what happens to its operations. It never names a document's ID. */
+/** Logs each bulk request at DEBUG, and what happens to its operations. It never logs a document ID. */
 final class BulkLog {
     private static final Logger LOG = LoggerFactory.getLogger(BulkLog.class);
 

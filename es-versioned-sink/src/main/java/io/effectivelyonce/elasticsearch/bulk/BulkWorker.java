@@ -11,7 +11,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Takes batches from the queue and sends each until all of its operations have a result. Several workers run in
- * parallel, each on its own thread; the queue never gives two of them operations on the same document.
+ * parallel, each on its own thread; the queue never assigns operations on the same document to two workers.
  */
 final class BulkWorker {
 
@@ -74,8 +74,8 @@ final class BulkWorker {
 
     /**
      * Sends the batch until no operation is left to retry: each is completed, rejected, superseded by a newer one,
-     * returned to the queue because its index takes no writes, or obsolete because its partition was revoked. Also ends
-     * when the queue is closed.
+     * returned to the queue because its index doesn't accept writes, or obsolete because its partition was revoked.
+     * Also ends when the queue is closed.
      */
     private void sendUntilComplete(List<QueuedOperation> batch) throws InterruptedException {
         // An outage outlasts a batch whose operations were superseded, unless another worker has succeeded since.
@@ -116,7 +116,7 @@ final class BulkWorker {
     /** Pauses before the next attempt. Returns false if the queue was closed in the meantime. */
     private boolean pauseAfter(BulkAttempt.Result result) throws InterruptedException {
         if (queue.isClosed()) {
-            return false; // the task stops: a request that it has given up is no outage
+            return false; // the task is stopping, so an abandoned request doesn't indicate an outage
         }
         BulkLog.repeating(result.toRetry(), result.retryReason());
         Duration pause = outage.failed(

@@ -20,17 +20,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps older records from restoring a deleted document after the server has forgotten the delete's version.
+ * Prevents older records from restoring a deleted document after the server has forgotten the delete's version.
  * Thread-safe.
  *
  * <ol>
  *   <li>Before each request, the {@link DeleteEntries} of its documents are read. An operation that is older than its
- *       entry is <em>stopped</em>: the delete is repeated in its place, because the index may have the document again,
- *       after a restore or after a crash in step 3.
+ *       entry is <em>stopped</em>: the delete is resent instead, because the index may have the document again, after a
+ *       restore or after a crash in step 3.
  *   <li>The entries of the other deletes are stored, so an entry is durable before its delete is sent.
  *   <li>Another task can delete a document between step 1 and the write. If the server has also forgotten that delete,
  *       the write creates the document. So the entries of created documents are read again, and an operation that is
- *       now stopped is sent again before it has an outcome.
+ *       now stopped is resent before its record gets an outcome.
  * </ol>
  */
 final class DeleteGuard {

@@ -31,7 +31,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * Writes operations to the server with several {@link BulkWorker}s in parallel. That is safe because each write has a
  * version, and the queue never has two operations on the same document in flight.
  *
- * <p>When the task fails at an invalid record, later records may already have been sent, but no more are sent. That is
+ * <p>When the task fails on an invalid record, later records may already have been sent, but no more are sent. That is
  * harmless: after a restart they are sent again, and the server rejects them as duplicates because of their versions.
  */
 public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperation> {

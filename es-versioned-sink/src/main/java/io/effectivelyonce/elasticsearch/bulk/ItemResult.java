@@ -31,7 +31,7 @@ sealed interface ItemResult {
     /**
      * The server can't process the operation at the moment: retry later.
      *
-     * @param wholeIndex whether the index, or a shard of it, takes no writes, while other indices may
+     * @param wholeIndex whether the index, or a shard of it, doesn't accept writes, while other indices may
      */
     record Unavailable(String reason, boolean wholeIndex) implements ItemResult {}
 

@@ -2,7 +2,7 @@ package io.effectivelyonce.elasticsearch.bulk;
 
 import java.time.Duration;
 
-/** When a write of any worker last succeeded. */
+/** The time of the last successful write by any worker. */
 final class LastSuccess {
     private final long start = System.nanoTime();
     private volatile long last = start;

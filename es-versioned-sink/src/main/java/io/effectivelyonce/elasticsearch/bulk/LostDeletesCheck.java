@@ -15,9 +15,9 @@ import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Fails the task if the {@link DeleteEntries} were lost, even if their index has been created again. With its first
- * entry, an index gets a further one, the <em>sentinel</em>, whose ID is then recorded in its {@code _meta}. Each
- * lookup includes the sentinel. Thread-safe.
+ * Fails the task if the {@link DeleteEntries} were lost, even if their index has been recreated. When the first entry
+ * for a data index is stored, an additional <em>sentinel</em> entry is stored too, and its ID is then recorded in the
+ * data index's {@code _meta}. Each lookup includes the sentinel. Thread-safe.
  */
 final class LostDeletesCheck {
     private final IndexRegistry indices;
@@ -43,7 +43,7 @@ final class LostDeletesCheck {
         return found;
     }
 
-    /** Gives an index that has entries its sentinel, unless it has one. */
+    /** Adds a sentinel for an index that has entries, unless it already has one. */
     void protect(String index) throws UnavailableException, InterruptedException {
         List<String> lives = indices.livesWithDeleteEntries(index);
         if (indices.sentinel(index).isEmpty() && !lives.isEmpty()) {

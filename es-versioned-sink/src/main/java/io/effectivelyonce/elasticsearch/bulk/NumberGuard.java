@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Sees that numbers are searched as they were sent. Before a request, it adds fields for new numbers, and finds the
- * documents with a number that its field would change. A field that is left to the server gets its type during the
- * request, so the documents with a doubtful number in such a field are judged afterwards. Thread-safe.
+ * Ensures that numbers are indexed with the values that were sent. Before a request, it maps fields for new numbers,
+ * and finds the documents with a number that its field's type would alter. A dynamically mapped field gets its type
+ * only during the request, so documents with a doubtful number in such a field are checked afterwards. Thread-safe.
  */
 final class NumberGuard {
     /** Documents whose field names vary can have any number of paths. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides whether a record makes the server fail. It is rejected only after several attempts with pauses in between,
- * and only if the node where it failed accepts a {@link NoOpBulkRequest}.
+ * Decides whether a record makes the server fail. The record is rejected only after several attempts with pauses in
+ * between, and only if the node where it failed accepts a {@link NoOpBulkRequest}.
  */
 final class PoisonPillDetector {
     private static final String REPAIR = "repair or shrink it in the producer";

@@ -23,7 +23,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Hands version conflicts and the checkpoints of their indices to the {@link ReusedOffsetDetector}. */
+/**
+ * Passes version conflicts, with the checkpoints of their indices, to the {@link ReusedOffsetDetector} to detect a
+ * recreated topic.
+ */
 final class RecreatedTopics {
     private final IndexRegistry indices;
 

@@ -106,7 +106,7 @@ final class ShardClient {
             return checkpoints(index, answered.json());
         }
         if (answered.status() == UNAUTHORIZED || answered.status() == NOT_FOUND) {
-            return Map.of(); // temporary, or the next write fails with the same status
+            return Map.of(); // if this is not temporary, the next write fails with the same status
         }
         if (withoutStatistics.add(index)) {
             LOG.info(

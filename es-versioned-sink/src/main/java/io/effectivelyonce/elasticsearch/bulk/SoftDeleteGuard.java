@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells a soft delete from an update that has the same version, by reading the document before an operation that would
- * overwrite this version. Thread-safe.
+ * Distinguishes a soft delete from an update that has the same version, by reading the document before an operation
+ * that would overwrite this version. Thread-safe.
  *
  * <p>If the document is already marked as deleted, an update is replaced by the delete, and a delete is a duplicate.
- * That delete is still sent, because its success shows that the document is durable. The privilege to read is optional,
- * so a document that the server doesn't return is overwritten.
+ * That delete is still sent, because its success shows that the document is durable. The read privilege is optional, so
+ * a document that the server doesn't return is overwritten.
  */
 final class SoftDeleteGuard {
     private final ClusterClient server;

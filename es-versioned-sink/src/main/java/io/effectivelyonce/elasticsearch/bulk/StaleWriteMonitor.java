@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * lower than the existing ones, existing documents are no longer updated. New documents are still written, so the
  * monitor looks at the share of stale writes.
  *
- * <p>Records older than this task may be replayed, so their stale writes are expected and logged at INFO. Stale writes
- * of newer records are logged as a warning. Thread-safe.
+ * <p>Records older than this task may be part of a replay, so their stale writes are expected and logged at INFO. Stale
+ * writes of newer records are logged as a warning. Thread-safe.
  */
 final class StaleWriteMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StaleWriteMonitor.class);

@@ -16,7 +16,7 @@ sealed interface SyncResult {
 
     /**
      * The server rejects the operation, for instance because this user may write but not delete. Or the index has no
-     * sequence numbers, and gives a negative one, which every replica would seem to have reached.
+     * sequence numbers, and returns a negative number, which every replica would seem to have reached.
      */
     record Refused() implements SyncResult {}
 

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Operations that have to wait because their index takes no writes at the moment. */
+/** Operations that must wait because their index currently doesn't accept writes. */
 final class UnavailableIndexOperations {
     private final Map<String, OfIndex> byIndex = new LinkedHashMap<>();
 

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Indices that take no writes at the moment because they are blocked or closed, lack a shard, or can't be created.
- * Operations for such an index wait and are retried separately, so that they don't hold up others. Thread-safe.
+ * Tracks the indices that currently don't accept writes because they are blocked or closed, lack a shard, or can't be
+ * created. Operations for such an index wait and are retried separately, so that they don't delay other operations.
+ * Thread-safe.
  */
 final class UnavailableIndices {
 

@@ -22,8 +22,8 @@ import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentia
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /**
- * The credentials of the provider that the user has chosen; no other is asked. The SDK renews those of a role before
- * they expire.
+ * Supplies AWS credentials from the configured provider only, with no fallback to other providers. The SDK renews a
+ * role's credentials before they expire.
  */
 final class AwsCredentialsSource {
     private static final Duration STS_TIMEOUT = Duration.ofSeconds(10);

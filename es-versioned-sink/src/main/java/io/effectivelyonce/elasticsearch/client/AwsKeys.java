@@ -24,8 +24,8 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.profiles.ProfileProperty;
 
 /**
- * The access key in a credentials file, which is read for each request. The SDK's provider for profiles isn't used: it
- * would also run a program that the file names, and it fails while the file is being replaced.
+ * Reads the access key from an AWS credentials file for each request. The SDK's profile provider isn't used, because it
+ * would also run any program that the file specifies, and it fails while the file is being replaced.
  */
 final class AwsKeys implements AwsCredentialsProvider {
     private static final Logger LOG = LoggerFactory.getLogger(AwsKeys.class);

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The options of signed requests. Those for the region, keys and roles have the names of Aiven's connectors. */
+/** The options for AWS request signing. The region, key and role options use the same names as Aiven's connectors. */
 public final class AwsOptions {
     static final String REGION = "aws.region";
     static final String ACCESS_KEY_ID = "aws.access_key_id";

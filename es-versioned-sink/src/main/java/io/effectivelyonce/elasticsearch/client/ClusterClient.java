@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.client;
 
-/** Sends requests that can safely be repeated, such as those about indices, to any node that answers. */
+/** Sends idempotent requests, such as index management requests, to any node that responds. */
 @FunctionalInterface
 public interface ClusterClient {
 

@@ -1,8 +1,8 @@
 package io.effectivelyonce.elasticsearch.client;
 
 /**
- * Recognises the outages that the servers report with the status of a wrong request. They are the same for a whole
- * request and for one operation of a bulk request.
+ * Recognises outages that the server reports with a client error status. The errors are the same for a whole request
+ * and for a single operation in a bulk request.
  */
 public final class ClusterErrors {
     /** Describes a block for messages. */

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to the nodes in turn. Uses plain media types and no client library, because the vendors' types and
- * clients work only with some versions of the servers. Thread-safe.
+ * Sends requests to the nodes in round-robin order. Uses plain media types and no client library, because the vendors'
+ * types and clients work only with some versions of the servers. Thread-safe.
  */
 public final class HttpTransport implements ClusterClient {
     private static final Logger LOG = LoggerFactory.getLogger(HttpTransport.class);

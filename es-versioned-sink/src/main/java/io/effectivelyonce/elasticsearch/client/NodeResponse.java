@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * The result of a request to a node.
  *
- * <p>A gateway's 404 or an expired certificate can be an outage or a wrong configuration. A task that has written since
- * its start waits, and any other task fails.
+ * <p>A gateway's 404 or an expired certificate can indicate either an outage or a misconfiguration. A task that has
+ * written successfully since it started waits, and any other task fails.
  */
 public sealed interface NodeResponse {
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Chooses the nodes in turn, with those that failed recently last. */
+/** Selects nodes in round-robin order, trying recently failed nodes last. */
 final class NodeSelector {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 

@@ -18,8 +18,8 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /**
- * The options for credentials, TLS and proxies. They have Confluent's names where these exist; its TLS options are
- * Kafka's with a prefix.
+ * The options for credentials, TLS and proxies. They use the names of Confluent's sink where possible. Its TLS options
+ * are Kafka's with a prefix.
  */
 public final class SecurityOptions {
     public static final String USERNAME = "connection.username";

@@ -1,2 +1,2 @@
-/** Requests to the nodes: options for credentials, TLS and proxies, signatures, and the choice of the node. */
+/** Sends requests to the nodes, and handles credentials, TLS, proxies, request signing and node selection. */
 package io.effectivelyonce.elasticsearch.client;

@@ -3,7 +3,7 @@ package io.effectivelyonce.elasticsearch.config;
 import java.time.Duration;
 
 /**
- * When a bulk request is sent.
+ * The limits that determine when a bulk request is sent.
  *
  * @param operations the maximum number of operations in a request
  * @param bytes the maximum size; only a single larger operation exceeds it

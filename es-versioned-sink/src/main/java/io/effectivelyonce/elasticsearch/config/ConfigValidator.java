@@ -26,7 +26,7 @@ import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import java.util.List;
 
-/** Checks the rules between the sink's options. These checks need no server. */
+/** Validates the dependencies between the sink's options, without contacting the server. */
 final class ConfigValidator {
     private ConfigValidator() {}
 

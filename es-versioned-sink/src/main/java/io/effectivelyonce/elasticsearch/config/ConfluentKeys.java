@@ -8,8 +8,9 @@ import io.effectivelyonce.sink.ErrorTolerance;
 import java.util.Optional;
 
 /**
- * Options of Confluent's Elasticsearch sink, and of similar ones, that this connector doesn't have. A value is accepted
- * if this connector always works that way. Any other value is refused, because Connect would silently ignore it.
+ * Validates the options of Confluent's Elasticsearch sink, and of similar sinks, that this connector doesn't have. A
+ * value is accepted if it matches this connector's fixed behaviour. Any other value is rejected, because Connect would
+ * silently ignore it.
  */
 final class ConfluentKeys {
 

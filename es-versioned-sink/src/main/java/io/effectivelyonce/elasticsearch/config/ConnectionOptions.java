@@ -7,7 +7,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
-/** Addresses of the nodes, and timeouts. */
+/** The options for node addresses and timeouts. */
 public final class ConnectionOptions {
     public static final String URL = "connection.url";
     static final String CONNECT_TIMEOUT = "connection.timeout.ms";

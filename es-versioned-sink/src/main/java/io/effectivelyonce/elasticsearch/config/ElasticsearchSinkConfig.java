@@ -193,7 +193,7 @@ public final class ElasticsearchSinkConfig {
         return Risk.ROUNDED_NUMBERS.isAcceptedIn(values.configured());
     }
 
-    /** The option that gives the version source. */
+    /** The option that specifies the version source. */
     private String versionKey() {
         return values.text(DocumentOptions.VERSION_FROM).isEmpty()
                         && !values.text(DocumentOptions.VERSION_HEADER).isEmpty()

@@ -16,8 +16,8 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * All options, in the order of forms and of the reference page. An option that Confluent also has keeps its name and
- * meaning.
+ * Defines all options, in the order in which forms and the reference page show them. An option that Confluent also has
+ * keeps its name and meaning.
  */
 public final class ElasticsearchSinkOptions extends SinkOptions {
     public static final ElasticsearchSinkOptions INSTANCE = new ElasticsearchSinkOptions();

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a configuration of the Elasticsearch sink means. */
+/** Interprets an Elasticsearch sink configuration for code that is shared by all sinks. */
 final class ElasticsearchTraits extends SinkTraits {
     private static final List<String> TARGET_OPTIONS = List.of(INDEX, TOPIC_MAP, TYPE, DATASET, NAMESPACE);
 

@@ -19,9 +19,9 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The name of the index for a record: text with {@code ${selectors}}. Only the topic is converted to lower case. If
- * another part makes the name illegal, the record is invalid, because converting that part could make two names the
- * same.
+ * The format of a record's index name, which is text with {@code ${selectors}}. Only the topic is converted to lower
+ * case. If another part makes the name illegal, the record is invalid, because converting that part could make two
+ * names the same.
  */
 public final class IndexNameFormat {
     static final ConfigDef.Validator VALIDATOR =
@@ -44,7 +44,7 @@ public final class IndexNameFormat {
     /**
      * Parses a format.
      *
-     * @throws IllegalArgumentException if it can't be parsed, or never gives a legal name
+     * @throws IllegalArgumentException if it can't be parsed, or never produces a legal name
      */
     static IndexNameFormat parse(String format) {
         IndexNameFormat name = new IndexNameFormat(RecordTemplate.parse(format));

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The index for a record: the one that its topic is mapped to, or else the one that the format gives. */
+/**
+ * Determines a record's index: the index to which its topic is mapped, or otherwise the index that the name format
+ * produces.
+ */
 public final class IndexNames {
     private final Map<String, String> byTopic;
     private final IndexNameFormat format;

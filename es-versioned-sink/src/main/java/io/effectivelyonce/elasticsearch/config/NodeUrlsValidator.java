@@ -7,7 +7,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Accepts addresses of nodes. No message contains an address, because it might contain a password. */
+/** Validates node URLs. Error messages never contain a URL, because it might contain a password. */
 final class NodeUrlsValidator implements ConfigDef.Validator {
 
     @Override

@@ -5,7 +5,7 @@ import io.effectivelyonce.sink.collision.OffsetScope;
 import io.effectivelyonce.sink.collision.OffsetUse;
 import java.util.List;
 
-/** Lists the options by which the sink uses offsets as IDs or as versions of documents. */
+/** Lists the options that make the sink use offsets as document IDs or versions. */
 final class OffsetUses {
     private static final String INSTEAD = ", and specify the index in " + DocumentOptions.INDEX;
 

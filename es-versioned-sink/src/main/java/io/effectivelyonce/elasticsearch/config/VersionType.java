@@ -6,6 +6,6 @@ public enum VersionType {
     EXTERNAL,
     /** A higher or equal version is written. */
     EXTERNAL_GTE,
-    /** Only a missing document is written, and the server gives it the version 1. */
+    /** Only a missing document is written, and the server assigns it version 1. */
     INTERNAL
 }

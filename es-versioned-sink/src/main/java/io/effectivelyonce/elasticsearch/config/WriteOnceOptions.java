@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** Options for events that are written once, as data streams and aliases that roll over take them. */
+/** Options for write-once events, as required by data streams and rollover aliases. */
 final class WriteOnceOptions {
     static final String METHOD = "write.method";
     static final String TIMESTAMP_FIELD = "data.stream.timestamp.field";

@@ -18,7 +18,7 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Changes documents that don't fit their index as they are. This happens just before they are sent, because the task
+ * Adapts documents that don't fit their index's mapping. This happens just before they are sent, because the task
  * thread, which encodes them, doesn't wait for the server. Thread-safe.
  */
 public final class DocumentAdapter {
@@ -46,7 +46,7 @@ public final class DocumentAdapter {
     public final class Request {
         /**
          * The rule that fits a struct to its index; empty if all its values fit as they are. A rule returns a
-         * {@link SchemaAndValue} to write instead, or the struct itself if that stays.
+         * {@link SchemaAndValue} to write instead, or the struct itself if it needs no conversion.
          */
         private final Map<SchemaInIndex, Optional<UnaryOperator<Object>>> rulesOfRequest = new HashMap<>();
 
@@ -84,7 +84,10 @@ public final class DocumentAdapter {
             }
         }
 
-        /** Whether the mapping that was read last gives the operation another valid document than this request has. */
+        /**
+         * Whether the most recently read mapping produces a valid document for the operation that differs from the one
+         * in this request.
+         */
         public boolean isOutdatedFor(BulkOperation operation) {
             Request current = new Request();
             return current.fault(operation).isEmpty()

@@ -30,13 +30,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Converts a record to an operation with an index, ID and version, which writes or deletes a document. Rejects a record
- * that would make the server refuse the whole bulk request.
+ * that would make the server reject the whole bulk request.
  */
 public final class DocumentConverter implements RecordConverter<BulkOperation> {
     /** The memory of an operation without its document, including its key and its entries in the queue. */
     private static final int OVERHEAD = 400;
 
-    /** With the version that the server gives a created document, each later record for its ID is a duplicate. */
+    /** With the version that the server assigns to a created document, each later record for its ID is a duplicate. */
     private static final long VERSION_OF_CREATED = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(DocumentConverter.class);

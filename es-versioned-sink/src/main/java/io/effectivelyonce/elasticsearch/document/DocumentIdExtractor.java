@@ -22,8 +22,8 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Extracts the document ID of a record from one selector, or from several whose values together are the ID. Checks that
- * all supported server versions accept it.
+ * Extracts the document ID of a record from one selector, or from several whose values are combined. Checks that all
+ * supported server versions accept it.
  */
 final class DocumentIdExtractor {
     private static final int MAX_BYTES = 512;

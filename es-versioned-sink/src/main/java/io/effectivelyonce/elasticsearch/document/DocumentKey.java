@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * Identifies a document. The server compares the versions of operations with the same key.
  *
- * @param routing the value that selects the shard; empty if the ID does. The same ID with a different routing value may
- *     be in a different shard, where it is a different document
+ * @param routing the value that selects the shard; empty if the ID selects it. The same ID with a different routing
+ *     value may be in a different shard, where it is a different document
  */
 public record DocumentKey(String index, String id, Optional<String> routing) {
     /** The same document under another name of its index. */

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares a schema with the fields of an index. The result is a rule that gives each value the
- * {@link LegacyFieldEncodings form} that its field takes. A rule returns a {@link SchemaAndValue} to write instead, or
- * the value itself if that stays. Thread-safe.
+ * Compares a schema with an index's mapping, and produces a rule that converts each value to the
+ * {@link LegacyFieldEncodings form} that its field accepts. A rule returns either a replacement {@link SchemaAndValue}
+ * or, if no conversion is needed, the value itself. Thread-safe.
  */
 final class FieldRules {
     private static final Logger LOG = LoggerFactory.getLogger(FieldRules.class);

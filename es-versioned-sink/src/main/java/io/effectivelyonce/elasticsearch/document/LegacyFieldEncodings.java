@@ -18,7 +18,8 @@ import org.apache.kafka.connect.data.Time;
 /**
  * Encodes values of logical types for existing index fields whose mapping rejects the normal encoding. Such fields were
  * created by the first release or by other sinks, which write the types of Debezium as the raw numbers, strings, bytes
- * and structs that they consist of. A flag gets the form of its field too, and a decimal loses excessive zeros.
+ * and structs that they consist of. Boolean flags are also converted to their field's form, and excess zeros are
+ * stripped from decimals.
  */
 final class LegacyFieldEncodings {
     private static final int MAX_POSTGRES_SCALE = 1_000;

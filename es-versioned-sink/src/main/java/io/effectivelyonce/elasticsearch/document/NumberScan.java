@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Compares the numbers of documents with the mapping of their index. The server accepts 10.75 for a field of whole
- * numbers, and keeps it in {@code _source}, but searches, sorts and sums it as 10. A scan finds such numbers, and
- * chooses the types of the fields that the mapping lacks. Not thread-safe.
+ * Compares the numbers of documents with the mapping of their index. The server accepts 10.75 for an integer field, and
+ * keeps it in {@code _source}, but searches, sorts and sums it as 10. A scan finds such numbers, and chooses the types
+ * of the fields that the mapping lacks. Not thread-safe.
  */
 public final class NumberScan {
     private static final JsonFactory JSON = JsonText.factory()

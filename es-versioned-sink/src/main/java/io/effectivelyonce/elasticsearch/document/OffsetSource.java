@@ -8,9 +8,9 @@ import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Watches indices that get documents from several topics while offsets are the versions. That works as long as the
- * topics have no document in common: offsets of different topics can't be compared, so a newer document would be
- * refused as an older one.
+ * Detects a document that receives records from several topics while offsets are used as versions. Topics can share an
+ * index only if they have no document in common. Offsets of different topics can't be compared, so a newer document
+ * could be rejected as stale.
  */
 final class OffsetSource {
 

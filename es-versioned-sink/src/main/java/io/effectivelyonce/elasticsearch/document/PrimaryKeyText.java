@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Converts primary key values other than strings and whole numbers to text. Values that are equal in the database give
- * the same text, so a row keeps its document when the scale of the column changes.
+ * Converts primary key values other than strings and integers to text. Values that are equal in the database produce
+ * the same string, so a row keeps its document ID when the scale of the column changes.
  */
 final class PrimaryKeyText {
 

@@ -18,7 +18,9 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
-/** Gives a text field the text of a column's value if the server would refuse that value in its normal encoding. */
+/**
+ * Converts a column's value to a string for a text field, if the server would reject the value in its normal encoding.
+ */
 final class TextFieldEncodings {
     private static final Set<String> TEXT = Set.of("text", "keyword", "match_only_text", "wildcard");
     private static final JsonFactory JSON = JsonText.factory().build();
@@ -58,7 +60,7 @@ final class TextFieldEncodings {
         return new SchemaAndValue(null, text);
     }
 
-    /** A text field takes any JSON that has no object in it. */
+    /** A text field accepts any JSON that has no object in it. */
     private static boolean hasObject(String json) {
         try (JsonParser parser = JSON.createParser(json)) {
             JsonToken token = parser.nextToken();

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Adds {@code @timestamp}, which a data stream requires, to a document that lacks it. Works on the text, so that all
- * else stays as it is.
+ * Adds {@code @timestamp}, which a data stream requires, to a document that lacks it. It edits the JSON text directly,
+ * so that everything else is preserved.
  */
 final class TimestampField {
     private static final String NAME = "@timestamp";

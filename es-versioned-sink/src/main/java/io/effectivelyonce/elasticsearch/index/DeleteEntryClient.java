@@ -96,8 +96,9 @@ public final class DeleteEntryClient {
     }
 
     /**
-     * Stores entries durably. Call {@link #read} first, or the server would create their index without its settings. An
-     * equal version is written again, because only a successful write shows that all copies have it on disk.
+     * Stores entries durably. Call {@link #read} first. Otherwise the server would create their index without its
+     * settings. An equal version is written again, because only a successful write shows that all copies have it on
+     * disk.
      */
     public void store(List<Entry> entries) throws UnavailableException, InterruptedException {
         StringBuilder lines = new StringBuilder();

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which fields of a record's schema are added to a mapping that lacks them. Existing fields, and rules for new ones,
- * are left alone.
+ * Specifies which fields of a record's schema are added to a mapping that lacks them. Existing fields, and rules for
+ * new fields, are never changed.
  */
 enum DerivedFields {
     NONE,

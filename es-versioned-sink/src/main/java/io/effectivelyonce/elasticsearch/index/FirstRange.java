@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The first offsets that a task has read from a partition, without a gap, as an index stores them.
+ * The first contiguous range of offsets that a task has read from a partition, as stored in an index.
  *
  * @param newest the highest timestamp of the records in the range
  * @param recreated whether a task has begun with a newer record in the range
- * @param hasMovedKey whether a record of the partition has been stale although it was new
+ * @param hasMovedKey whether a record of the partition was stale even though it was new
  */
 public record FirstRange(long from, long to, long newest, boolean recreated, boolean hasMovedKey) {
     static Optional<FirstRange> parse(Object json) {

@@ -13,17 +13,17 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Keeps a {@link FirstRange} for each partition in the {@code _meta} of the indices whose IDs or versions are made of
- * its offsets. A range is written before the partition's first document, and changes only if the topic is recreated or
- * a key has moved. Thread-safe.
+ * Keeps a {@link FirstRange} for each partition in the {@code _meta} of the indices whose IDs or versions are derived
+ * from its offsets. A range is written before the partition's first document, and changes only if the topic is
+ * recreated or a key has moved. Thread-safe.
  *
- * <p>A <em>first range</em> is the first offsets that a task has read from a partition without a gap, with their newest
- * timestamp. A newer record at one of these offsets suggests that the topic was recreated, so that its offsets repeat
- * the IDs or versions of other documents.
+ * <p>A <em>first range</em> is the first contiguous range of offsets that a task has read from a partition, with its
+ * newest timestamp. A newer record at one of these offsets suggests that the topic was recreated, so that its offsets
+ * repeat the IDs or versions of other documents.
  *
  * <p>The task calls {@link #read} and {@link #writes} for a record. Before the document is sent,
- * {@link #updateAndGetMappingChange} is called for its index. The index is then <em>ready</em>, and the queries have
- * their answers.
+ * {@link #updateAndGetMappingChange} is called for its index. The index is then <em>ready</em>, and the query methods
+ * can be used.
  */
 public final class FirstRanges {
     /** The name under which {@code _meta} has the ranges. */

@@ -17,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Keeps an {@link OffsetCheckpoint} of how far each partition was read in the {@code _meta} of the indices whose IDs or
- * versions are offsets. Each change of a mapping is a new cluster state, so a thread stores the checkpoints only about
- * every 15 minutes, and when the task stops. A checkpoint that is late or overwritten is still true, and only covers
- * fewer offsets. This class is thread-safe.
+ * Stores each partition's read progress as an {@link OffsetCheckpoint} in the {@code _meta} of the indices whose IDs or
+ * versions are offsets. Each change of a mapping creates a new cluster state, so a thread stores the checkpoints only
+ * about every 15 minutes, and when the task stops. A checkpoint that is late or overwritten is still valid, and only
+ * covers fewer offsets. This class is thread-safe.
  *
- * <p>An {@link OffsetCheckpoint} reveals another topic of the same name, whose offsets would be mistaken for old IDs or
- * versions. An assignment's completed offset is the one up to which all records have their outcome.
+ * <p>An {@link OffsetCheckpoint} reveals a different topic with the same name, whose offsets would be mistaken for old
+ * IDs or versions. An assignment's completed offset is the one up to which all records have an outcome.
  *
  * <p>This class sends no request. To store, {@link IndexRegistry} reads the {@code _meta}, calls {@link #addTo}, and
  * writes the result if there is one. Tasks can overwrite each other, so {@code needsStoring} stays set until a later

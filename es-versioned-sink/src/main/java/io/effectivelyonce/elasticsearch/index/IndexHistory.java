@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.index;
 
-/** Tells a new index from one that was deleted while the sink was stopped. */
+/** Distinguishes a new index from an index that was deleted while the sink was stopped. */
 public interface IndexHistory {
     IndexHistory NONE = index -> false;
 

@@ -21,7 +21,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Prepares an index for writes with versions: reads its state, changes what is missing, and reads it again. */
+/** Prepares an index for versioned writes: reads its state, makes any missing changes, and reads the state again. */
 final class IndexInitializer {
     private static final Logger LOG = LoggerFactory.getLogger(IndexInitializer.class);
 

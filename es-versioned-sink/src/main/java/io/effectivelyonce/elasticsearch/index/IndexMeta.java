@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads and changes the sink's entries in the {@code _meta} of a mapping. One of them is the version source, which says
- * where the versions of the index come from. Versions from different sources can't be compared: after a change to lower
- * versions, every write would be a version conflict, which counts as success, and no document would ever change again.
+ * Reads and changes the sink's entries in the {@code _meta} of a mapping. One of them is the version source, which
+ * records where the versions of the index come from. Versions from different sources can't be compared: after a change
+ * to lower versions, every write would be a version conflict, which counts as success, and no document would ever
+ * change again.
  *
  * <p>Other programs may have entries in {@code _meta} as well, and each write replaces all of it, so their entries are
  * written back unchanged.

@@ -23,26 +23,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares each index before its first write, and knows its state. The registry
+ * Prepares each index before its first write, and tracks its state. The registry
  *
  * <ol>
- *   <li>has {@link IndexInitializer} create a missing index, refuse one where a version would not protect documents,
- *       and record the version source in its mapping. It repeats that from time to time, because an index may be
- *       deleted, rolled over or changed while the task runs, and fails the task if an index was deleted;
+ *   <li>has {@link IndexInitializer} create a missing index, reject an index in which a version would not protect
+ *       documents, and record the version source in its mapping. It repeats that from time to time, because an index
+ *       may be deleted, rolled over or changed while the task runs, and fails the task if an index was deleted;
  *   <li>adds the fields of the records' schemas, and fields for their numbers, to the mapping;
- *   <li>stores two things in {@code _meta} by which a recreated topic is noticed: the first range of offsets of each
- *       partition before its first write ({@link FirstRanges}), and later a checkpoint of how far it was read
+ *   <li>stores two values in {@code _meta} that reveal a recreated topic: the first range of offsets of each partition
+ *       before its first write ({@link FirstRanges}), and later a checkpoint of how far it was read
  *       ({@link IndexCheckpoints});
  *   <li>answers questions about the mapping and the settings that it has read.
  * </ol>
  *
- * <p>If the process dies between two requests, the next task makes the remaining ones. Two tasks at the same time make
- * the same changes. If two connectors record different version sources at the same moment, the one whose version source
- * was overwritten notices at its next check, soon after.
+ * <p>If the process dies between two requests, the next task sends the remaining requests. Concurrent tasks make the
+ * same changes. If two connectors record different version sources at the same moment, the one whose version source was
+ * overwritten notices at its next check, soon after.
  *
  * <p>The name of an index may also be that of an alias or a data stream. Its <em>write index</em> is the concrete index
- * that takes the writes, and a rollover replaces it. The <em>version source</em> says where the sink takes the
- * documents' versions from. A method that returns an optional {@link NotReady} returns empty if writing may go on.
+ * that receives the writes, and a rollover replaces it. The <em>version source</em> specifies where document versions
+ * come from. A method that returns an optional {@link NotReady} returns empty if writing may proceed.
  */
 public final class IndexRegistry {
     private static final Logger LOG = LoggerFactory.getLogger(IndexRegistry.class);
@@ -373,7 +373,7 @@ public final class IndexRegistry {
     /**
      * Changes the mapping and reads it back, several times if other tasks change it too.
      *
-     * @param needed gives the change that the mapping needs as it was read last
+     * @param needed returns the change that the most recently read mapping needs
      */
     private Optional<NotReady> change(String index, Supplier<Optional<Map<String, Object>>> needed, Duration pause)
             throws InterruptedException {

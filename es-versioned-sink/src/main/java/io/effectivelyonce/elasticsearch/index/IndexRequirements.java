@@ -20,9 +20,10 @@ import java.util.UUID;
  * @param creation how missing indices are created; empty if that is left to the server
  * @param derivedFields which missing fields an index gets from the schemas of records
  * @param acceptsRollover whether documents may be written once to a name that rolls over
- * @param acceptsUnguarded whether the sink goes on if it may not write an index's {@code _meta}
- * @param namedByRecords whether records choose their index, so that the loss of one must not stop the others
- * @param indicesExpire whether the names contain a time, so that an index may be deleted on purpose
+ * @param acceptsUnguarded whether the sink continues if it may not write an index's {@code _meta}
+ * @param namedByRecords whether records choose their index, in which case the loss of one index must not block the
+ *     others
+ * @param indicesExpire whether the names contain a timestamp, so that an index may be deleted on purpose
  */
 public record IndexRequirements(
         String versionSource,

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Accepts a JSON object, the name of a file with one, or an empty value. */
+/** Accepts a JSON object, the name of a file that contains one, or an empty value. */
 final class JsonOptionValidator implements ConfigDef.Validator {
 
     @Override

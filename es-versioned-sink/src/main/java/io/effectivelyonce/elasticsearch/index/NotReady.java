@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The index can't be written to at the moment.
+ * The reason why an index currently can't be written to.
  *
- * @param failsAfter empty for an outage. If the configuration seems to be wrong: how long after its start the task
- *     fails because of this, unless a write has succeeded.
+ * @param failsAfter empty for an outage. For a suspected misconfiguration, the time from the task's start after which
+ *     it fails, unless a write has succeeded.
  * @param rejectsRecords whether waiting is useless, so that the records for this index are rejected
  */
 public record NotReady(String reason, Optional<Duration> failsAfter, boolean rejectsRecords)

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Extracts from the server's message why a document doesn't fit the mapping: the field, its type, or a limit. The
- * message itself isn't shown, because it may quote the document. Knows the messages of all supported servers.
+ * Parses a mapping error from the server to extract the offending field, its type, or the exceeded limit. The message
+ * itself isn't shown, because it may quote the document. The message formats of all supported servers are recognised.
  */
 public final class RefusedField {
     /** The pattern of a message, and the text to show instead. The groups are names from the mapping, never values. */

@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.index;
 
-/** What the index names of a connector may refer to. */
+/** The kinds of target that a connector's index names may refer to. */
 public enum WriteTarget {
     /** One index, whose documents are replaced by higher versions. */
     SINGLE_INDEX,

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Operations that wait to be sent. The task thread adds them, and several workers take them in batches. Workers also
- * pause here between attempts, so that closing the queue ends their pauses.
+ * Queues the operations that are waiting to be sent. The task thread adds them, and several workers take them in
+ * batches. Workers also pause here between attempts, so that closing the queue ends their pauses.
  *
- * <p>An index that takes no writes is paused: its operations are then taken in separate batches, so that the others
- * don't wait for them.
+ * <p>An index that doesn't accept writes is paused: its operations are then taken in separate batches, so that the
+ * others don't wait for them.
  */
 public final class OperationQueue {
     private static final long FOREVER = Long.MAX_VALUE;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The indices that take no writes, or not all. Each has batches of its own, one at a time, until it has accepted a
- * whole one. Not thread-safe.
+ * The indices that currently reject some or all writes. Each is sent separate batches, one at a time, until it has
+ * accepted a whole batch. Not thread-safe.
  */
 final class PausedIndices {
     private final PendingDocuments documents;

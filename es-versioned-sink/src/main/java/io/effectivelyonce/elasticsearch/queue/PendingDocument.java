@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The operations on one document that have no result yet: at most one is in flight, the others wait. Only the newest of
- * those is sent, and completing it also completes the older ones. They are kept until then because the newest may be
- * invalid, and then the next newest is sent. This class only keeps and orders them; {@link PendingDocuments} moves
- * them.
+ * The operations on one document that have no result yet: at most one is in flight, the others wait. Only the newest
+ * waiting operation is sent, and completing it also completes the older ones. The older operations are kept until then
+ * because the newest may be invalid, and then the next newest is sent. This class only keeps and orders them;
+ * {@link PendingDocuments} moves them.
  */
 final class PendingDocument {
     private final DocumentKey key;

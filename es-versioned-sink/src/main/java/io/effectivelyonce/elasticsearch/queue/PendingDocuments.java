@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Operations without a result, by document. Although several requests are in flight at the same time,
+ * Tracks the pending operations of each document. Although several requests are in flight at the same time,
  *
  * <ul>
  *   <li>two of them never have operations on the same document, so an operation and an older one can't race;
@@ -37,9 +37,9 @@ import java.util.Map;
  * any        clear                   leaves without a result
  * </pre>
  *
- * <p>An obsolete operation leaves instead of beginning to wait. A method for an operation in flight throws if it gets
- * another one. {@link PendingDocument} chooses the operation of a document that is sent next, and
- * {@link ReadyDocuments} the order of the documents. Not thread-safe.
+ * <p>An obsolete operation leaves instead of entering the waiting state. A method that expects an operation in flight
+ * throws if it is passed any other operation. {@link PendingDocument} chooses the operation of a document that is sent
+ * next, and {@link ReadyDocuments} the order of the documents. Not thread-safe.
  */
 final class PendingDocuments {
     private final VersionPrecedence precedence;
@@ -53,7 +53,7 @@ final class PendingDocuments {
     /** The ready documents of paused indices, by index. */
     private final Map<String, ReadyDocuments> paused = new HashMap<>();
 
-    /** The offset of the invalid record at which the task stops, by partition. */
+    /** The offset of the invalid record at which the task fails, by partition. */
     private final Map<PartitionAssignment, Long> stops = new HashMap<>();
 
     /** Counts the added operations, which gives each one its place in the order of arrival. */

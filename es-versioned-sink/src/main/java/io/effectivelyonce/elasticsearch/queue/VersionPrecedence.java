@@ -3,7 +3,10 @@ package io.effectivelyonce.elasticsearch.queue;
 import io.effectivelyonce.elasticsearch.config.VersionType;
 import java.util.Comparator;
 
-/** Which of two operations on a document wins: the same one as if the server received them one by one. */
+/**
+ * Determines which of two operations on a document wins. The result is the same as if the server had received them one
+ * at a time.
+ */
 public enum VersionPrecedence {
     /** Of equal versions a delete wins, unless versions are offsets, and otherwise the first to arrive. */
     FIRST_OF_EQUALS,

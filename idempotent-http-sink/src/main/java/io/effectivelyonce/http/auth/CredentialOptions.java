@@ -7,7 +7,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** Options for credentials. They have Confluent's names where these exist. */
+/** Options for credentials. They use the names of Confluent's sink where possible. */
 public final class CredentialOptions {
     public static final String TYPE = "auth.type";
     public static final String USER = "connection.user";

@@ -14,11 +14,11 @@ import org.apache.kafka.common.config.ConfigException;
 /**
  * The credentials for the endpoint.
  *
- * @param secrets users, passwords, tokens and keys by the names of their options
+ * @param secrets users, passwords, tokens and keys by option name
  * @param file a file whose entries override the secrets
  * @param apiKeyName the header of an API key
  * @param oauth how tokens are fetched
- * @param renewOn statuses of the endpoint that mean that the token has expired
+ * @param renewOn the response statuses that indicate that the token has expired
  * @param webhookPrefix the prefix of the signature headers; empty if requests aren't signed
  * @param hmac how the body alone is signed
  */

@@ -10,7 +10,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 /**
  * How the body is signed for endpoints that expect its HMAC in a header.
  *
- * @param algorithm its name in Java
+ * @param algorithm the algorithm's Java name
  * @param prefix the text before the signature
  */
 public record HmacConfig(String header, String algorithm, String prefix, boolean base64) {

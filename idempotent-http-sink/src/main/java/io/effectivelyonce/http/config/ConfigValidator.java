@@ -25,7 +25,7 @@ import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.List;
 import java.util.Locale;
 
-/** Checks the rules between the sink's options. These checks contact neither the endpoint nor the database. */
+/** Validates the dependencies between the sink's options, without contacting the endpoint or the database. */
 final class ConfigValidator {
     private ConfigValidator() {}
 

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The headers of requests, from {@code headers} and from other sinks' options for headers. Messages never contain a
+ * Parses the request headers from {@code headers} and from other sinks' options for headers. Messages never contain a
  * value.
  */
 final class HeaderTemplates {

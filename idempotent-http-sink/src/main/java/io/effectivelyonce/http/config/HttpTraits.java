@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What a configuration of the HTTP sink means. */
+/** Interprets an HTTP sink configuration for code that is shared by all sinks. */
 final class HttpTraits extends DeliveryTraits {
     HttpTraits(OptionValues values) {
         super(values);

@@ -3,7 +3,7 @@ package io.effectivelyonce.http.config;
 import java.time.Duration;
 
 /**
- * How the event ID becomes the idempotency key, by which the endpoint recognises a repeated request.
+ * How the event ID becomes the idempotency key, with which the endpoint detects a duplicate request.
  *
  * @param header the header for the key; empty if it isn't sent in a header
  * @param bodyField the field of the body for the key, with dots between names; empty if it isn't sent in the body

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Options of Lenses' HTTP sink. Its templates have a different syntax, so each option is refused, with the option to
+ * Rejects the options of Lenses' HTTP sink, whose templates have a different syntax. Each error states which option to
  * use instead.
  */
 final class LensesKeys {

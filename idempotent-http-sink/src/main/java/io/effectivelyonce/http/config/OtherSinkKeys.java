@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Options of Confluent's and Aiven's HTTP sinks that this connector doesn't have. A value is accepted if it doesn't
- * affect requests, or if this connector always works that way. Any other value is refused with a fix, because Connect
- * would silently ignore it.
+ * Validates the options of Confluent's and Aiven's HTTP sinks that this connector doesn't have. A value is accepted if
+ * it doesn't affect requests, or if it matches this connector's fixed behaviour. Any other value is rejected with a
+ * suggested fix, because Connect would silently ignore it.
  */
 final class OtherSinkKeys {
     private static final String AUTHORIZATION_TYPE = "http.authorization.type";

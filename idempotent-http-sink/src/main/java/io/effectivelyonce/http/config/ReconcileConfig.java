@@ -5,9 +5,9 @@ import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 
 /**
- * How to ask the endpoint whether it has processed a request.
+ * The settings for asking the endpoint whether it has processed a request.
  *
- * @param done the statuses that mean that it has
- * @param text the text that the response contains only if it has; empty if only the status counts
+ * @param done the statuses that indicate a processed request
+ * @param text the text that the response contains only for a processed request; empty if only the status counts
  */
 public record ReconcileConfig(UrlTemplate url, StatusCodes done, RecordTemplate text) {}

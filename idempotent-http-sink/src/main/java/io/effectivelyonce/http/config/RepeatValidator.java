@@ -11,7 +11,7 @@ import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 
-/** Rejects a configuration that could give a request a duplicate side effect, unless the user has chosen that. */
+/** Rejects a configuration that could cause a duplicate side effect, unless the user has opted in. */
 final class RepeatValidator {
     private RepeatValidator() {}
 

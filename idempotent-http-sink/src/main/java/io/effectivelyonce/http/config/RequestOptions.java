@@ -6,7 +6,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** Options for the request of a record. They have Confluent's names where these exist. */
+/** Options for the request of a record. They use the names of Confluent's sink where possible. */
 public final class RequestOptions {
     public static final String URL = "http.api.url";
     public static final String METHOD = "request.method";

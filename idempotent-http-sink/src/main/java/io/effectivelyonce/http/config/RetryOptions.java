@@ -8,7 +8,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
-/** Options for the meaning of responses, and for retries. */
+/** Options for response classification and retries. */
 public final class RetryOptions {
     static final String SUCCESS = "success.status.codes";
     public static final String RETRY = "retry.on.status.codes";

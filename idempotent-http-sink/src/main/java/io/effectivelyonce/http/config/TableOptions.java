@@ -7,7 +7,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** Options for the table that records requests, and what happens if the outcome of a request is unknown. */
+/** Options for the delivery table, and for handling requests in doubt. */
 public final class TableOptions {
     public static final String RECONCILE_URL = "reconcile.url";
     static final String RECONCILE_STATUSES = "reconcile.delivered.status.codes";

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigTransformer;
 
 /**
- * Keeps the keys in a connector's headers and queries from the service of a test. Any fixed text may be a key, so a
- * header or a parameter stays only if its whole value comes from the record.
+ * Removes API keys from a connector's headers and query parameters, so that they aren't sent to a test service. Any
+ * literal text may be a key, so a header or parameter is kept only if its whole value comes from the record.
  */
 public final class TestRequests {
     /** A placeholder may contain a question mark or an ampersand, which has no meaning for the URL. */

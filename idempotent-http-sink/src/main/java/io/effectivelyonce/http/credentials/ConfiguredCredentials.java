@@ -22,7 +22,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** The headers that authenticate requests, and the signatures of webhooks. For one thread, which never has to wait. */
+/**
+ * Provides the authentication headers and webhook signatures of requests. It is used by a single thread, and never
+ * blocks.
+ */
 public final class ConfiguredCredentials {
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;

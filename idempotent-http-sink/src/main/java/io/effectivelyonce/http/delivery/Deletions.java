@@ -14,8 +14,9 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a DELETE that has found nothing is done. A wrong address, or a gateway whose server is down, responds
- * in the same way. So the response counts only when it is repeated after the endpoint has shown that it is there.
+ * Decides whether a DELETE that found nothing counts as complete. A wrong URL, or a gateway whose backend is down,
+ * returns the same response. The response is therefore trusted only if it recurs after the endpoint has proved to be
+ * available.
  */
 final class Deletions {
     private final EndpointClient client;

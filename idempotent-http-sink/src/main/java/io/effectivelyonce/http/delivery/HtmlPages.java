@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognises a response with a status of success whose body is an HTML page, which a gateway may have sent in place of
- * the endpoint. The content type doesn't count, because frameworks also send a plain {@code OK} as {@code text/html}.
+ * Detects a successful response whose body is an HTML page, which a gateway may have sent in place of the endpoint. The
+ * content type is ignored, because frameworks also send a plain {@code OK} as {@code text/html}.
  */
 final class HtmlPages {
     /** Matches a tag with which pages begin, after any byte order mark, XML declaration and comments. */

@@ -5,7 +5,7 @@ import io.effectivelyonce.delivery.AttemptResult;
 import io.effectivelyonce.delivery.Statuses;
 import io.effectivelyonce.http.config.RequestOptions;
 
-/** Says what the statuses of HTTP mean for waiting and for retries. */
+/** Classifies HTTP statuses for the purposes of backoff and retries. */
 public final class HttpStatuses implements Statuses {
     @Override
     public WaitCause waitCause(String cause) {

@@ -19,12 +19,12 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Asks the endpoint, at {@code reconcile.url}, whether it has processed a request whose result is unknown.
+ * Asks the endpoint, at {@code reconcile.url}, whether it has processed a request that is in doubt.
  *
- * <p>A maintenance page is no answer. "Yes" counts at once. "No" counts only from a whole response, after the settling
- * time, within which the endpoint may still process the request, and after a control query. The control query asks the
- * same address about another request, which is known to be processed. It must say "yes", because a wrong address would
- * say "no" to everything.
+ * <p>A maintenance page doesn't count as an answer. "Yes" is accepted immediately. "No" is accepted only from a
+ * complete response, after the settling time and after a control query. During the settling time, the endpoint may
+ * still process the request. The control query asks the same address about another request, which is known to be
+ * processed. It must say "yes", because a wrong address would say "no" to everything.
  */
 final class Reconciliation {
     static final String CAUSE = "reconcile";

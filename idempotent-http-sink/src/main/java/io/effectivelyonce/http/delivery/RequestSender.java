@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends single requests, and says what their responses mean. */
+/** Sends individual requests, and classifies their responses. */
 public final class RequestSender implements Sender<DeliveryRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestSender.class);
 

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Takes from responses what the user wants kept: fields of a success for the delivery table, the beginning of a failure
- * for the dead letter.
+ * Extracts the configured parts of responses: fields of a successful response for the delivery table, and the beginning
+ * of an error response for the dead letter.
  */
 final class ResponseExcerpts {
     private static final JsonFactory JSON = new JsonFactory();

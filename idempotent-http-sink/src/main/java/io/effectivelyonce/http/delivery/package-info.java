@@ -1,2 +1,2 @@
-/** Makes single HTTP requests, and says what their responses mean. */
+/** Sends individual HTTP requests, and classifies their responses. */
 package io.effectivelyonce.http.delivery;

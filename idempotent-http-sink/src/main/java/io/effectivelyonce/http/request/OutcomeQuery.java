@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /**
  * A GET request that asks the endpoint whether it has processed a request.
  *
- * @param done the statuses that mean that it has
- * @param text the text that the response contains only if it has; empty if only the status counts
+ * @param done the statuses that indicate a processed request
+ * @param text the text that the response contains only for a processed request; empty if only the status counts
  */
 public record OutcomeQuery(URI uri, StatusCodes done, String text) {
 

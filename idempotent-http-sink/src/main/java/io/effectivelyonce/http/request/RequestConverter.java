@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Converts a record to its request. The result depends only on the record and the configuration, because endpoints
- * refuse a repeated idempotency key with a different body, or ignore the new body.
+ * either reject a repeated idempotency key with a different body or ignore the new body.
  */
 public final class RequestConverter implements RecordConverter<DeliveryRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestConverter.class);

@@ -2,7 +2,10 @@ package io.effectivelyonce.smtp.client;
 
 import io.effectivelyonce.delivery.AttemptOutcome;
 
-/** There is no usable connection to the SMTP server. The message says what to do, and never contains a secret. */
+/**
+ * Indicates that there is no usable connection to the SMTP server. The message says what to do, and never contains a
+ * secret.
+ */
 public final class ConnectionException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 package io.effectivelyonce.smtp.client;
 
 /**
- * What a connection logs in with.
+ * The credentials of a connection.
  *
  * @param user empty if the connection doesn't log in
  * @param secret a password, or an OAuth 2 token

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Provides the current login, with a password or with tokens that it renews. For one thread, which never has to wait.
+ * Provides the current credentials, which contain either a password or a token that this class renews. It is used by a
+ * single thread, and never blocks.
  */
 final class Logins {
     /** Token servers normally respond much faster. */
@@ -44,13 +45,13 @@ final class Logins {
         return tokens.isEmpty() || tokens.get().current().isPresent();
     }
 
-    /** Returns the login for a new connection. This method may be called only while the logins are ready. */
+    /** Returns the credentials for a new connection. This method may be called only while they are ready. */
     Login current() {
         String secret = tokens.isPresent() ? tokens.get().current().orElseThrow() : secrets.get(ServerOptions.PASSWORD);
         return new Login(secrets.get(ServerOptions.USER), secret, tokens.isPresent());
     }
 
-    /** Handles a login that the server has refused, and returns whether the next one will be different. */
+    /** Handles credentials that the server has rejected, and returns whether the next credentials will be different. */
     boolean refused(Login used) {
         secrets.refuse();
         return tokens.isPresent() ? tokens.get().refused(used.secret()) : !used.equals(current());

@@ -31,16 +31,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the attempts to send emails, each on a separate thread. These are the steps of an attempt:
+ * Sends emails, running each attempt on a separate thread. An attempt has these steps:
  *
  * <ol>
  *   <li>The email is uploaded without its final dot. If the process dies, the server discards the email.
  *   <li>The task claims the event, by committing the attempt to the delivery table. If the process dies from now on,
- *       the email is unknown.
+ *       the email is in doubt.
  *   <li>The final dot is sent, and the server's reply is the result.
  * </ol>
  *
- * <p>A result is committed no later than the next attempt, so each connection leaves at most one email unknown.
+ * <p>A result is committed no later than the next attempt, so each connection leaves at most one email in doubt.
  */
 public final class MailSender implements Sender<Mail> {
     private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);

@@ -20,8 +20,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 
 /**
- * A task's way to its SMTP server: the settings for TLS, the login, and the connections. It contacts no server before a
- * connection is used.
+ * Manages a task's access to its SMTP server: the TLS settings, the credentials and the connections. It contacts no
+ * server until a connection is used.
  */
 public final class MailServer implements AutoCloseable {
     private final HttpClientConfig tls;
@@ -58,7 +58,7 @@ public final class MailServer implements AutoCloseable {
         take().check(logins.current(), timeout);
     }
 
-    /** Reads the configuration again if the server has refused the login or a certificate. */
+    /** Reads the configuration again if the server has rejected the credentials or a certificate. */
     public void refreshIfRefused(Supplier<SmtpSinkConfig> current) {
         tls.refreshIfRefused(() -> current.get().tlsSettings());
         logins.refreshIfRefused(() -> current.get().secrets());

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The server's reply to one step of an email.
+ * The server's reply to one step of sending an email.
  *
  * @param code 0 if no reply came, or none that could be read
  * @param text the whole reply in one line, which may quote addresses

@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Says what a reply means. Only a reply that is known to concern the email itself rejects its record at once. Servers
- * also use permanent codes for troubles that concern all emails, such as a missing permission to relay or a quota.
+ * Classifies SMTP replies. Only a reply that is known to concern the email itself rejects its record at once. Servers
+ * also use permanent codes for problems that affect all emails, such as a missing permission to relay or a quota.
  *
  * <p>A reply has a code such as 550, often a status such as 5.1.1, and words, which are its text without addresses. The
  * patterns whose names end in {@code _TEXT} match the words, and the others match the status.
  *
- * <p>The step of a reply says what it answers: the sender, a recipient, the upload, or the final dot that completes the
- * email. The outcomes mean:
+ * <p>A reply's step identifies what it responds to: the sender, a recipient, the upload, or the final dot that
+ * completes the email. The outcomes mean:
  *
  * <ul>
  *   <li>{@code INVALID}: the record is rejected at once.
@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  *   <li>{@code MISCONFIGURED}: the refusal is permanent, but rarely the fault of one record.
  *   <li>{@code DELAYED}: the records with this key wait, and nothing is wrong.
  *   <li>{@code UNAVAILABLE} and {@code BLOCKED}: an outage. The second may affect only some emails.
- *   <li>{@code PAUSED} and {@code THROTTLED}: all emails wait, because the server is off or wants fewer emails.
+ *   <li>{@code PAUSED} and {@code THROTTLED}: all emails wait, because the server is down or wants fewer emails.
  * </ul>
  */
 final class ReplyClassifier implements Statuses {
@@ -71,7 +71,7 @@ final class ReplyClassifier implements Statuses {
             "(?i)quota|\\b(rate)?limit|throttl|too (many (?!recipients|hops)|much)|rate exceeded|server busy|slow down");
 
     /**
-     * These limits are the sender's, even if the reply also speaks of a mailbox, of recipients or of the login.
+     * These limits are the sender's, even if the reply also speaks of a mailbox, of recipients or of authentication.
      * Exchange Online stores each submitted email in the sender's mailbox, which can be full.
      */
     private static final Pattern LIMIT_OF_SENDER_TEXT = Pattern.compile("(?i)submission\\.exception:quotaexceeded"
@@ -173,10 +173,10 @@ final class ReplyClassifier implements Statuses {
      * <ol>
      *   <li>A code below 400 rejects nothing, so it counts as a missing reply.
      *   <li>The configured rules override all built-in ones.
-     *   <li>An unknown recipient and an email that is too large come before limits, because their replies often name a
-     *       limit, which no waiting would lift.
-     *   <li>Limits come before the login and the relay, because a reply about a limit often names the sender, and would
-     *       look like a missing permission.
+     *   <li>An unknown recipient and an email that is too large come before limits, because their replies often mention
+     *       a limit, which no waiting would lift.
+     *   <li>Limits come before authentication and relay errors, because a reply about a limit often mentions the
+     *       sender, and would look like a missing permission.
      *   <li>Only then does the code decide, because servers use both temporary and permanent codes for the cases above.
      * </ol>
      */
@@ -232,7 +232,7 @@ final class ReplyClassifier implements Statuses {
                         && words.toLowerCase(Locale.ROOT).contains("size"));
     }
 
-    /** Classifies a reply that names a limit, or says that the server is busy; empty for any other reply. */
+    /** Classifies a reply that mentions a limit, or says that the server is busy; empty for any other reply. */
     private Optional<AttemptResult> ofLimit(Reply reply, String words) {
         if (namesLimitOfSender(reply)) {
             return Optional.of(result(
@@ -251,7 +251,7 @@ final class ReplyClassifier implements Statuses {
         return Optional.empty();
     }
 
-    /** @param isBusy whether the reply's code shows a busy server; otherwise its text names a quota */
+    /** @param isBusy whether the reply's code shows a busy server; otherwise its text mentions a quota */
     private AttemptResult ofBusyOrQuota(Reply reply, String words, boolean isBusy) {
         if (!isBusy && LIMIT_OF_MAIL_TEXT.matcher(words).find()) {
             if (reply.status().equals(SERVER_FULL)) {
@@ -268,12 +268,14 @@ final class ReplyClassifier implements Statuses {
         return withWaitCause(result(outcome, BUSY, reply, explanation));
     }
 
-    /** Classifies a reply that blames the login, the greeting, the sender or the relay; empty for any other reply. */
+    /**
+     * Classifies a reply that blames the credentials, the greeting, the sender or the relay; empty for any other reply.
+     */
     private Optional<AttemptResult> ofBlockedLogin(Reply reply, String words) {
         if (refusesPasswords(reply)) {
             return Optional.of(result(AttemptOutcome.BLOCKED, CREDENTIALS, reply, USE_OAUTH));
         }
-        // Exchange Online accepts the login, and opens the sender's mailbox only when it has the email.
+        // Exchange Online accepts the credentials, and opens the sender's mailbox only when it has the email.
         if (words.contains("mailbox logon failure")) {
             return Optional.of(result(
                     AttemptOutcome.BLOCKED,
@@ -341,8 +343,8 @@ final class ReplyClassifier implements Statuses {
     }
 
     /**
-     * Returns whether a policy rejects this recipient. Postfix can also say that to a client without a login, so such
-     * an email is not rejected at once, but only by the configured limits on retries.
+     * Returns whether a policy rejects this recipient. Postfix can also send this reply to an unauthenticated client,
+     * so such an email is not rejected at once, but only by the configured limits on retries.
      */
     private static boolean deniesRecipient(Reply reply, String words) {
         return reply.step() == Step.RECIPIENT

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.net.Socket;
 
 /**
- * A socket whose input ends for good once a reply exceeds the limit, because the library keeps all of a reply. TLS
- * reads through this socket too. One thread at a time reads from it.
+ * A socket that permanently ends its input once a reply exceeds the size limit, because the mail library buffers each
+ * reply in full. TLS also reads through this socket. Only one thread at a time reads from it.
  */
 final class ReplyLimitingSocket extends Socket {
     /** The library holds a reply several times, and each connection can get one. */

@@ -24,7 +24,7 @@ import java.util.Properties;
 import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.util.SocketFetcher;
 
-/** Connects a socket to the SMTP server, changes to TLS and logs in. This class is thread-safe. */
+/** Connects a socket to the SMTP server, upgrades to TLS and authenticates. This class is thread-safe. */
 final class SessionOpener {
     private static final String PREFIX = "mail.smtp";
 

@@ -46,7 +46,7 @@ final class SmtpTransport extends SMTPTransport {
         return beginning.lookingAt() ? Integer.parseInt(beginning.group()) : code;
     }
 
-    /** The library passes no login when it is given a connected socket. */
+    /** The library passes no credentials when it is given a connected socket. */
     @Override
     protected synchronized boolean protocolConnect(String host, int port, String user, String password)
             throws MessagingException {
@@ -68,7 +68,7 @@ final class SmtpTransport extends SMTPTransport {
         return accepted;
     }
 
-    /** The library sends its login through this method, with a secret of any length in the command. */
+    /** The library sends its credentials through this method, with a secret of any length in the command. */
     @Override
     public synchronized int simpleCommand(String command) throws MessagingException {
         if (!command.startsWith("AUTH ")) {
@@ -91,7 +91,9 @@ final class SmtpTransport extends SMTPTransport {
         return hasGreeted;
     }
 
-    /** Returns whether the server offers a login. If it doesn't, the library goes on without one. */
+    /**
+     * Returns whether the server offers authentication. If it doesn't, the library continues without authenticating.
+     */
     boolean offersLogin() {
         return supportsExtension("AUTH") || supportsExtension("AUTH=LOGIN");
     }

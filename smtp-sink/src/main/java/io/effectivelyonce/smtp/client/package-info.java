@@ -1,2 +1,2 @@
-/** Talks to the SMTP server, and says what its replies mean. */
+/** Communicates with the SMTP server, and classifies its replies. */
 package io.effectivelyonce.smtp.client;

@@ -19,7 +19,7 @@ import io.effectivelyonce.smtp.template.HeaderTemplate;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Checks the rules between the sink's options. These checks contact neither the SMTP server nor the database. */
+/** Validates the dependencies between the sink's options, without contacting the SMTP server or the database. */
 final class ConfigValidator {
     private static final Pattern HOST = Pattern.compile("[\\w.-]+|[0-9A-Fa-f.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*");
 

@@ -10,7 +10,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 
-/** Options for the connections to the SMTP server, and for the login. */
+/** Options for the connections to the SMTP server, and for authentication. */
 public final class ServerOptions {
     public static final String HOST = "smtp.host";
     public static final String PORT = "smtp.port";

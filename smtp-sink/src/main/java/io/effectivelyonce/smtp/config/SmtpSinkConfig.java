@@ -98,7 +98,7 @@ public final class SmtpSinkConfig extends DeliveryConfig {
                 .collect(Collectors.toMap(option -> option, values::text));
     }
 
-    /** How tokens are fetched; empty if the login needs none. */
+    /** How tokens are fetched; empty if authentication needs none. */
     public Optional<OAuthConfig> oauth() {
         return values.isSet(OAuthOptions.TOKEN_URL) ? Optional.of(OAuthConfig.of(values)) : Optional.empty();
     }

@@ -3,7 +3,7 @@ package io.effectivelyonce.smtp.config;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.delivery.config.DeliveryTraits;
 
-/** What a configuration of the SMTP sink means. */
+/** Interprets an SMTP sink configuration for code that is shared by all sinks. */
 final class SmtpTraits extends DeliveryTraits {
     SmtpTraits(OptionValues values) {
         super(values);

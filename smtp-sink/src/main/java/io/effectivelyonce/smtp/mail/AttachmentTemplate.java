@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Gives one attachment its content, its name and its type for a record.
+ * Renders the content, name and type of one attachment for a record.
  *
  * <p>Every email carries all constant inline images, even those that its template doesn't show.
  */
@@ -56,7 +56,7 @@ final class AttachmentTemplate {
     /**
      * Returns the attachment, or empty if its field is optional and has no content.
      *
-     * @throws RecordException if the record is invalid; the message names the option
+     * @throws RecordException if the record is invalid; the message identifies the option
      */
     Optional<MailContent.Attachment> render(SinkRecord record, ValueWriter values) {
         Optional<FileContent> content = constant.isPresent()

@@ -5,7 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** The content of an attachment, encoded as the server gets it. */
+/** The content of an attachment, encoded for transmission to the server. */
 final class FileContent {
     private final byte[] base64;
     private final int size;

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an email says, before it is encoded. It contains values of the record.
+ * The contents of an email before encoding. They include values from the record.
  *
  * @param bounceAddress the envelope's sender, if it is not the address in {@code From}
  * @param addresses the addresses by the names of their headers, including {@code Bcc}
- * @param headers the subject and the further headers
+ * @param headers the subject and the additional headers
  */
 public record MailContent(
         String messageId,

@@ -90,9 +90,9 @@ public final class MailRenderer {
     }
 
     /**
-     * Returns what the email for a record says.
+     * Returns the contents of the email for a record.
      *
-     * @throws RecordException if the record is invalid; the message names the option
+     * @throws RecordException if the record is invalid; the message identifies the option
      */
     public MailContent render(SinkRecord record) {
         String eventId = eventId(record);

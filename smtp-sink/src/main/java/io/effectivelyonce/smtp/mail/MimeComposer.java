@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Builds an email as a {@link MimeMessage}, and has the library write it. The parts are nested as
+ * Builds an email as a {@link MimeMessage}, which the mail library then serialises. The parts are nested as
  * {@code mixed(alternative(text, related(html, images)), files)}, without the levels that would have only one part.
  */
 final class MimeComposer {
@@ -43,7 +43,7 @@ final class MimeComposer {
 
     private static final Pattern NAME_SEGMENT = Pattern.compile("(?s).{1,6}");
 
-    /** Gives the message or one of its parts its content. */
+    /** Sets the content of the message or of one of its parts. */
     private interface Content {
         void addTo(MimePart part) throws MessagingException;
     }
@@ -166,7 +166,7 @@ final class MimeComposer {
             parameters.set("filename", fileName, "UTF-8");
         } else {
             Matcher segments = NAME_SEGMENT.matcher(fileName);
-            // RFC 2231 splits a value into filename*0*, filename*1* and so on, and only the first names the
+            // RFC 2231 splits a value into filename*0*, filename*1* and so on, and only the first specifies the
             // charset.
             for (int index = 0; segments.find(); index++) {
                 parameters.set(

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Addresses as in a header, such as {@code ${name?} <${email}>, archive@example.com}. The template is split into names
- * and addresses before any value is inserted, so a value can't add an address. Only a placeholder that stands alone may
- * be an array of addresses.
+ * A template for an address list in header syntax, such as {@code ${name?} <${email}>, archive@example.com}. The
+ * template is split into names and addresses before any value is inserted, so a value can't add an address. Only a
+ * placeholder that stands alone may be an array of addresses.
  */
 public final class AddressTemplate {
     private static final String PLACEHOLDER = "\\$\\{[^}]*+}";

@@ -4,7 +4,7 @@ import java.net.IDN;
 import java.text.Normalizer;
 import java.util.Locale;
 
-/** Writes international domains in ASCII. */
+/** Converts internationalised domain names to ASCII. */
 final class Domains {
     private static final int MAX_LENGTH = 255;
 

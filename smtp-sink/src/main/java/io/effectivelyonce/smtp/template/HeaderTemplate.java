@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** A further header of an email. Its name comes only from the configuration. */
+/** A custom header of an email. Its name comes only from the configuration. */
 public record HeaderTemplate(String name, RecordTemplate value) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,76}");
 

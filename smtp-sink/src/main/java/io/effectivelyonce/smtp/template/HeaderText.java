@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
-/** Writes text into a header so that the reader gets exactly that text. */
+/** Encodes text for a header so that the recipient sees exactly that text. */
 public final class HeaderText {
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\\t]]");
 

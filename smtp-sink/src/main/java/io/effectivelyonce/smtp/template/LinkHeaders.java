@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Writes the headers with links (RFC 2369), such as {@code List-Unsubscribe}, in which no reader decodes encoded words.
+ * Writes the headers with links (RFC 2369), such as {@code List-Unsubscribe}, in which email clients don't decode
+ * encoded words.
  */
 public final class LinkHeaders {
     private static final Pattern NAME = Pattern.compile("(?i)List-(Unsubscribe|Subscribe|Help|Post|Owner|Archive)");

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * One valid address. Creating it throws a {@link RecordException} if the address or the name can't be sent.
  *
- * @param name the name that readers see; empty if there is none
+ * @param name the display name; empty if there is none
  */
 public record Mailbox(String name, String address) {
     private static final String ATOM = "[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]++";
