@@ -28,9 +28,9 @@ public final class ConnectionOptions {
                 (ConfigDef.Validator) ConnectionOptions::validateZone,
                 Importance.LOW,
                 "The time zone of the database session, and of values without a UTC offset that are written to"
-                        + " timestamptz or MySQL's timestamp. If the option is not set, such a value fails the"
-                        + " task. It also applies to Debezium's zoneless timestamps, which default to UTC and are"
-                        + " always UTC in a key. MySQL and MariaDB require UTC.");
+                        + " timestamptz or MySQL's timestamp. Such a value fails the task unless you set the option"
+                        + " explicitly, even to UTC. It also applies to Debezium's zoneless timestamps, which"
+                        + " default to UTC and are always UTC in a key. MySQL and MariaDB require UTC.");
     }
 
     /**

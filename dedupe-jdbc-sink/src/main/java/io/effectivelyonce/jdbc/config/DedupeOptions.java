@@ -46,9 +46,9 @@ public final class DedupeOptions {
         group.text(
                 CONSUMER,
                 Importance.HIGH,
-                "The consumer name under which event IDs are stored. Never change it, because each event is applied"
-                        + " once per consumer name. With dedupe.mode=none, it identifies only the stored offsets,"
-                        + " and defaults to the connector name.");
+                "The consumer name under which event IDs are stored. Change it only as the manual directs, because"
+                        + " each event is applied once per consumer name. With dedupe.mode=none, it identifies only"
+                        + " the stored offsets, and defaults to the connector name.");
         EventIdOptions.define(group, SelectorValidator.IN_RECORD);
         group.add(
                 TABLE,

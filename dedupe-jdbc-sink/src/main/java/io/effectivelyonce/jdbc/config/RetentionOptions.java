@@ -52,7 +52,8 @@ public final class RetentionOptions {
                 group,
                 "What happens to an event whose ID is not stored, if it is outside the deduplication window or"
                         + " precedes the offset at which this consumer name began to store IDs. With"
-                        + " version.from=offset, skip also drops a change whose key has moved to another partition.");
+                        + " version.from=offset, a change whose key has moved to another partition fails the task"
+                        + " unless you choose skip, which drops it.");
     }
 
     private static void validateDays(String key, Object value) {

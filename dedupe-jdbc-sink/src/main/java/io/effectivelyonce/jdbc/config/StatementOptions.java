@@ -48,8 +48,8 @@ public final class StatementOptions {
                 Importance.MEDIUM,
                 "What happens to a record that no statement matches or, in table mode, to a tombstone that deletes"
                         + " nothing. ignore: the record counts as filtered. reject: the record is invalid. fail:"
-                        + " the task fails. Unless you set this option or delete.enabled=false, a tombstone that"
-                        + " leaves its row in place is invalid.");
+                        + " the task fails. Unless you set this option, or explicitly set delete.enabled=false, a"
+                        + " tombstone that leaves its row in place is invalid.");
     }
 
     /** Adds the options of the statement with this name. */

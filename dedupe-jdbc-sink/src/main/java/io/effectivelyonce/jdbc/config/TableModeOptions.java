@@ -113,10 +113,10 @@ public final class TableModeOptions {
                 "${topic}",
                 null,
                 Importance.MEDIUM,
-                "The table name, in which ${topic} stands for the topic. Dots separate schema and table, even within"
-                        + " the topic, unless it is quoted, as in app.\"${topic}\". For Debezium's"
-                        + " prefix.schema.table, the sink uses the last parts that fit. ${topic.table} is the"
-                        + " topic's last part, as in archive.${topic.table}.");
+                "The table name, in which ${topic} stands for the topic. Dots separate schema and table, even"
+                        + " within the topic, unless it is quoted, as in app.\"${topic}\". If there are too many"
+                        + " parts, as in Debezium's prefix.schema.table, the sink drops the topic's leading ones."
+                        + " ${topic.table} is the topic's last part, as in archive.${topic.table}.");
         group.list(
                 FIELDS_WHITELIST,
                 Importance.MEDIUM,
@@ -142,11 +142,12 @@ public final class TableModeOptions {
                 REPLICATION_ROLE,
                 List.of("origin", "replica"),
                 Importance.MEDIUM,
-                "Whether foreign keys and triggers apply to the sink's writes. origin: they apply as for any client."
-                        + " replica: the tables are a CDC replica, so foreign keys, cascades and triggers don't"
-                        + " fire again. If the role can't set PostgreSQL's session_replication_role, a change waits"
-                        + " for its parent row instead, and a stale row that keeps blocking a unique value is"
-                        + " deleted until its own change arrives. MySQL and MariaDB disable only foreign keys.");
+                "Whether foreign keys and triggers apply to the sink's writes. origin: they apply as for any"
+                        + " client. replica: the tables are a CDC replica, so foreign keys, cascades and triggers"
+                        + " don't fire again. If the role can't set PostgreSQL's session_replication_role, a change"
+                        + " waits for its parent row instead. In a replica, if a change keeps waiting for a unique"
+                        + " value, the sink deletes its outdated row until the change is written, in case two rows"
+                        + " swap values. MySQL and MariaDB disable only foreign keys.");
         group.choice(
                 ON_MISSING_ROW,
                 List.of("reject", "fail", "ignore"),

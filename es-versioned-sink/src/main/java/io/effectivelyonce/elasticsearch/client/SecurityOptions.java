@@ -99,8 +99,9 @@ public final class SecurityOptions {
                         USERNAME,
                         Importance.MEDIUM,
                         "The user for basic authentication. It requires the write and view_index_metadata"
-                                + " privileges on the indices, create_index to create them, and manage if write doesn't"
-                                + " allow mapping changes. Hard deletes require read, write and create_index on "
+                                + " privileges on the indices, create_index to create them, and manage if write"
+                                + " doesn't allow mapping changes. Soft deletes require read on the indices. Hard"
+                                + " deletes require read, write and create_index on "
                                 + DeleteEntries.INDEX
                                 + ". OpenSearch also requires the cluster permissions indices:data/write/bulk and"
                                 + " indices:data/read/mget.")

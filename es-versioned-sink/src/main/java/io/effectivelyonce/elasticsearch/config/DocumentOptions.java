@@ -113,8 +113,8 @@ public final class DocumentOptions {
                 .text(
                         PIPELINE,
                         Importance.LOW,
-                        "The ingest pipeline to use instead of the index's default. It must not change _index,"
-                                + " _id, _version or _routing. Soft deletes skip it.");
+                        "The ingest pipeline to use instead of the index's default. It must not change _index, _id,"
+                                + " _version or _routing. Soft deletes use the index's default instead.");
     }
 
     private static void deletes(OptionGroup group) {

@@ -57,12 +57,11 @@ public final class IdempotencyOptions {
                         DAY,
                         Range.between(1_000, 36_500 * DAY),
                         Importance.HIGH,
-                        "How long the endpoint remembers an idempotency key, in milliseconds. You must set it"
-                                + " explicitly if idempotency.key.header or idempotency.key.body.field is set, except for"
-                                + " PUT and DELETE without a delivery table. A signed webhook's ID counts as a key only if"
-                                + " this option is set. A request in doubt is resent only within this window; after that,"
-                                + " behavior.on.unknown applies. Without a delivery table, the window restarts with the"
-                                + " task and doesn't limit PUT and DELETE.")
+                        "How long the endpoint remembers an idempotency key, in milliseconds. A request in doubt is"
+                                + " resent only within this window; after that, behavior.on.unknown applies."
+                                + " Without a delivery table, the window restarts with the task and doesn't limit"
+                                + " PUT and DELETE. To use a signed webhook's ID as the key, set this option but"
+                                + " not behavior.on.unknown.")
                 .add(
                         DeliveryOptions.MAX_AGE,
                         ConfigDef.Type.LONG,
@@ -74,9 +73,9 @@ public final class IdempotencyOptions {
         DeliveryOptions.defineEventId(group);
         TooOldBehavior.defineWithoutDefault(
                 group,
-                "How to handle a record that has no row in the delivery table and is outside the"
-                        + " deduplication window: older than delivery.retention.ms or max.record.age.ms, or older"
-                        + " than both key.window.ms and all rows of the table. The default is fail, but POST and"
-                        + " PATCH without a delivery table require a value.");
+                "How to handle a record that has no row in the delivery table and is outside the deduplication"
+                        + " window. That applies if it is older than delivery.retention.ms or max.record.age.ms. It"
+                        + " also applies beyond key.window.ms, if there is no table or the record predates it."
+                        + " Where it is optional, the default is fail.");
     }
 }

@@ -41,11 +41,12 @@ public final class TableOptions {
                         List.of("", "resend", "skip", "fail", "reconcile"),
                         Importance.HIGH,
                         "How to handle a request that is in doubt after a crash or timeout and has no valid"
-                                + " idempotency key. With a delivery table, this option is required unless requests have"
-                                + " an idempotency key, in which case it defaults to fail. Without a delivery table, only"
-                                + " resend is possible. If this option is set, a signed webhook's ID doesn't count as a"
-                                + " key. resend: the request may be applied twice. skip: the request is not resent and may"
-                                + " be lost. fail: the task fails. reconcile: the sink looks the request up at reconcile.url.")
+                                + " idempotency key. If requests have a key and a delivery table, the default is"
+                                + " fail. Without a delivery table, only resend is possible. If this option is set,"
+                                + " a signed webhook's ID doesn't count as a key, even with key.window.ms. resend:"
+                                + " the request may be applied twice. skip: the request is not resent and may be"
+                                + " lost. fail: the task fails. reconcile: the sink looks the request up at"
+                                + " reconcile.url.")
                 .password(
                         RECONCILE_URL,
                         Importance.MEDIUM,
@@ -74,8 +75,9 @@ public final class TableOptions {
                         RECONCILE_TEXT,
                         Importance.LOW,
                         "A string that reconcile.url returns only if the request was processed, such as"
-                                + " \"reference\":\"${header.id}\". A response without it means that the request was not"
-                                + " processed. The lookup is retried if the response is an HTML page that matches no"
-                                + " success rule, or contains the string of a rule other than success or reject.");
+                                + " \"reference\":\"${header.id}\". A response without it means that the request"
+                                + " was not processed. The lookup is retried if the response looks like an outage"
+                                + " under response.rules. That means an HTML page that matches no success rule, or"
+                                + " a body with the string of a rule other than success or reject.");
     }
 }

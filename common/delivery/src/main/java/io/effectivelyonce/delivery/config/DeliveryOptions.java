@@ -65,7 +65,8 @@ public final class DeliveryOptions {
                         CONSUMER,
                         Importance.HIGH,
                         "The consumer name under which the delivery table stores events. Each event is sent once"
-                                + " per name, so never change it: a new name can send events again.")
+                                + " per name, so change it only as the manual directs: a new name can send events"
+                                + " again.")
                 .add(
                         URL,
                         ConfigDef.Type.STRING,
