@@ -2,9 +2,9 @@
 --
 --   psql shop -v source=source-tables.json -f check-tables.sql
 --
--- It prints what would harm the application or the copy, and nothing for sound tables. It reads only the catalogue and
--- the connector's file, and any role can run it. The output is SQL: each finding is a comment, and a statement follows
--- if the cure changes just the catalogue. A finding that begins with "Note" may remain.
+-- It reports what would harm the application or the CDC replica, and prints nothing for correct tables. It reads only the
+-- catalogue and the connector's file, and any role can run it. The output is SQL: each finding is a comment, followed by a
+-- statement if the fix changes only the catalogue. A finding that begins with "Note" does not have to be fixed.
 -- See docs/guides/change-data-capture.md#prepare-the-source.
 
 \set QUIET on
@@ -69,7 +69,7 @@ members (root, member) as (
     union
     select root, inhrelid from members join pg_inherits on inhparent = member),
 
--- The publications that have a table already. Each of them can make PostgreSQL refuse the table's updates and deletes.
+-- The publications that already include a table. Each can make PostgreSQL reject the table's updates and deletes.
 publications as (
     select distinct root, p.pubname, p.pubname <> own.name as is_other,
         to_jsonb(p) ->> 'pubgencols' = 's' as has_generated,
@@ -134,7 +134,7 @@ tables as (
         cross join lists
         cross join lateral coalesce(listed.name ~* (regex ->> 'message.key.columns'), false) as has_key_columns),
 
--- Why a table needs the replica identity full, and what would make PostgreSQL refuse its updates under that identity.
+-- Why a table needs REPLICA IDENTITY FULL, and what would make PostgreSQL reject its updates under that identity.
 verdicts as (
     select tables.*,
         case
@@ -174,7 +174,7 @@ wanted as (
     from identities i join verdicts v using (root)
     where relkind <> 'f'),
 
--- The role is null if the connector's file doesn't name an existing one, as with a config provider's placeholder.
+-- The role is null if the connector's file doesn't specify an existing role, as with a config provider's placeholder.
 row_security as (
     select tables.name, rolname as role, has_policy,
         coalesce(rolsuper or rolbypassrls or (pg_has_role(r.oid, relowner, 'usage') and not relforcerowsecurity)

@@ -1,7 +1,7 @@
 #!/bin/sh
-# POSTs the connectors of this folder to a worker: register.sh http://localhost:8083
-# All but the two that send mail. In the worker's environment, sink-emails needs MAIL_API_URL and MAIL_API_KEY, and sink-smtp needs SMTP_HOST and SMTP_PORT.
-# Or only those that are named: register.sh http://localhost:8083 sink-emails
+# POSTs the connectors in this directory to a worker: register.sh http://localhost:8083
+# It omits the two that send email. In the worker's environment, sink-emails needs MAIL_API_URL and MAIL_API_KEY, and sink-smtp needs SMTP_HOST and SMTP_PORT.
+# To register specific connectors, list them: register.sh http://localhost:8083 sink-emails
 set -eu
 worker=${1:?usage: register.sh URL-OF-THE-WORKER [CONNECTOR ...]}
 shift
@@ -12,7 +12,7 @@ folder=$(dirname "$0")
 answer=$(mktemp)
 trap 'rm -f "$answer"' EXIT
 
-# A worker that starts gives no answer at first, and 404 or 5xx for some seconds after that.
+# A starting worker doesn't respond at first, and then returns 404 or 5xx for a few seconds.
 began=$(date +%s)
 until status=$(curl --silent --output "$answer" --write-out '%{http_code}' --max-time 10 "$worker/connectors") && [ "$status" = 200 ]; do
   waited=$(($(date +%s) - began))
@@ -34,7 +34,7 @@ for connector in "$@"; do
     : >"$answer"
     status=$(curl --silent --show-error --output "$answer" --write-out '%{http_code}' --retry 30 --retry-all-errors --retry-delay 1 \
       --header 'Content-Type: application/json' --data "@$folder/$connector.json" "$worker/connectors")
-    # 409 is the answer for a connector that exists, and that of a worker which is busy with the change before.
+    # 409 means either that the connector exists, or that the worker is still busy with the previous change.
     [ "$status" != 409 ] || grep -q 'already exists' "$answer" || [ "$tries" -ge 30 ]
   do
     tries=$((tries + 1))

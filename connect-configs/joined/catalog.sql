@@ -5,12 +5,12 @@ create table catalog (
     versions jsonb not null
 );
 
--- What the index is to hold. Shape the document here.
+-- The documents to index. Define their structure here.
 create view catalog_documents as
 select sku,
-       -- The sum rises with every newer part, and doesn't depend on the order in which the parts came. The 1 lets a version 0 count.
+       -- The sum increases with every newer part, regardless of the order of arrival. Adding 1 makes version 0 count.
        (select sum(value::bigint + 1) from jsonb_each_text(versions))::bigint as version,
-       -- A price or a stock alone is no document.
+       -- A price or a stock level alone does not produce a document.
        case when jsonb_typeof(parts -> 'products') = 'object' then 'Changed' else 'Removed' end as type,
        jsonb_build_object('name', parts #> '{products,name}', 'cents', parts #> '{prices,cents}', 'stock', parts #> '{stock,quantity}') as document
 from catalog;
@@ -28,7 +28,7 @@ create index on catalog_outbox (seq) where published_at is null;
 create index on catalog_outbox (published_at) where published_at is not null;
 alter table catalog_outbox set (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 100000);
 
--- The ids of the events that catalog-join has applied. It also needs processed_offsets, from tables/postgresql/offsets.sql.
+-- The IDs of the events that catalog-join has applied. It also needs processed_offsets, from tables/postgresql/offsets.sql.
 create table catalog_events (
     consumer     text not null,
     event_id     text not null,

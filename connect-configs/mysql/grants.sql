@@ -1,7 +1,7 @@
--- What the user of these samples needs. Create it first: create user connect identified by '...';
+-- The privileges that the user of these samples needs. Create the user first: create user connect identified by '...';
 
--- The sinks write in business, where sink-tables creates the copies. outbox-source marks rows, and creates its tables, in both databases.
--- The sinks create no triggers, but only with the grant trigger can they see whether a table has any.
+-- The sinks write to business, where sink-tables creates the replicated tables. outbox-source marks rows, and creates its tables, in both databases.
+-- The sinks create no triggers, but need the TRIGGER privilege to see whether a table has any.
 grant select, insert, update, delete, create, trigger on business.* to connect;
 grant select, insert, update, delete, create on shop.* to connect;
 

@@ -1,5 +1,5 @@
--- What happens because an order was paid or cancelled. Invoices, ledger and inventory have nothing that is unique per order,
--- on purpose: only the claim in processed_events keeps their effects from happening twice.
+-- The tables that change when an order is paid or cancelled. Invoices, ledger and inventory deliberately have no unique key
+-- per order, so only the event ID in processed_events prevents an event from being applied twice.
 
 create table processed_events (
     consumer     text        not null,
@@ -8,7 +8,7 @@ create table processed_events (
     primary key (event_id, consumer)
 );
 
--- How far each partition has been written: after a failover to a server that knows less, the sink goes back to this.
+-- The stored offset of each partition. After a failover that loses commits, the sink rewinds to this offset.
 create table processed_offsets (
     consumer    text        not null,
     topic       text        not null,
@@ -18,7 +18,7 @@ create table processed_offsets (
     primary key (consumer, topic, partition)
 );
 
--- The dead letters of sink-business, each of which holds back the later events of its order until it is repaired.
+-- The dead letters of sink-business. Each blocks the later events of its order until it is repaired.
 create table held_records (
     consumer         text not null,
     topic            text not null,
@@ -63,9 +63,9 @@ create table inventory (
     movements bigint not null
 );
 
--- An effect outside of the database leaves the transaction as a row, and is captured by a connector of its own.
--- The id comes from the order's event: if a failover loses the row, it is written again with the same id, and sends no second e-mail.
--- Each order has one e-mail, so the table needs no version by which a snapshot could be sorted.
+-- An external side effect is written as a row in the transaction, and a separate connector publishes it.
+-- The ID comes from the order's event. If a failover loses the row, it is rewritten with the same ID, so no second email is sent.
+-- Each order has one email, so the table needs no version by which a snapshot could be sorted.
 create table email_outbox (
     id            uuid         primary key,
     aggregatetype varchar(255) not null,
@@ -78,7 +78,7 @@ create index on email_outbox (created_at);
 
 create publication email_outbox_publication for table email_outbox with (publish = 'insert');
 
--- The control: the same events, without claims.
+-- For comparison: the same events, without deduplication.
 create table invoices_naive (
     id           bigint generated always as identity primary key,
     order_id     text   not null,
@@ -86,7 +86,7 @@ create table invoices_naive (
     amount_cents bigint not null
 );
 
--- The result of each request or mail. The sinks never create this table, so that an empty one can't replace a lost one.
+-- The result of each request or email. The sinks never create this table, so that an empty table can't replace a lost one.
 create table deliveries (
     consumer       text not null,
     event_id       text not null,

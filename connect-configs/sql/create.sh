@@ -1,5 +1,5 @@
 #!/bin/sh
-# Creates the two databases on the server that psql's own variables name (PGHOST, PGPORT, PGUSER, PGPASSWORD).
+# Creates the two databases on the server that psql's own variables specify (PGHOST, PGPORT, PGUSER, PGPASSWORD).
 set -eu
 folder=${SQL_FOLDER:-$(dirname "$0")}
 for database in shop business; do

@@ -23,7 +23,7 @@ create table order_lines (
     primary key (order_id, sku)
 );
 
--- Ids that begin with the time keep indexes small. PostgreSQL has them from version 18 on; for older ones:
+-- Time-ordered IDs keep indexes small. PostgreSQL 18 generates them natively. For older versions:
 do $$ begin
   if to_regproc('uuidv7') is null then
     create function uuidv7() returns uuid language sql volatile as $uuid$
@@ -42,7 +42,7 @@ create table outbox (
     version       bigint       not null,
     payload       jsonb        not null,
     created_at    timestamptz  not null default now(),
-    -- two changes of one aggregate can't take the same version: the second transaction fails instead of being overlooked downstream
+    -- two changes to one aggregate can't have the same version: the second transaction fails instead of being ignored downstream
     unique (aggregatetype, aggregateid, version)
 );
 -- for verify, and for the nightly deletion of old rows

@@ -1,5 +1,5 @@
 #!/bin/sh
-# checksums.sh FOLDER < kafka-connect.yaml: fills in the missing checksums from the .sha512 files in FOLDER that lie beside the archives.
+# checksums.sh FOLDER < kafka-connect.yaml: fills in the missing checksums from the archives' .sha512 files in the directory FOLDER.
 set -eu
 folder=$1
 while IFS= read -r line; do

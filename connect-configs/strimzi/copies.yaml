@@ -1,4 +1,4 @@
-# The connectors that copy a table, with the options of the .json files of the same names. Their workers need transactions.yaml.
+# The connectors that replicate a table, with the options of the .json files of the same names. Their workers need transactions.yaml.
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaConnector
@@ -10,7 +10,7 @@ metadata:
 spec:
   class: io.debezium.connector.postgresql.PostgresConnector
   tasksMax: 1
-  # Debezium's task fails when the database is away for longer than its retries last
+  # Debezium's task fails if a database outage outlasts its retries
   autoRestart:
     enabled: true
   config:
@@ -56,7 +56,7 @@ metadata:
 spec:
   class: io.effectivelyonce.jdbc.DedupeJdbcSinkConnector
   tasksMax: 2
-  # no autoRestart: the sink retries during an outage. If it fails, somebody must correct something first
+  # no autoRestart: the sink retries during an outage, so a failure requires a manual fix
   listOffsets:
     toConfigMap:
       name: sink-tables-offsets
@@ -65,7 +65,7 @@ spec:
     consumer.override.isolation.level: read_committed
     # the source creates each topic with one partition; a sink would create it with the brokers' default
     consumer.override.allow.auto.create.topics: false
-    # Kafka's default assignor would give all topics to one task
+    # Kafka's default assignor would assign all topics to one task
     consumer.override.partition.assignment.strategy: 'org.apache.kafka.clients.consumer.RoundRobinAssignor,org.apache.kafka.clients.consumer.RangeAssignor'
     key.converter: io.effectivelyonce.sink.json.ExactJsonConverter
     key.converter.schemas.enable: true
@@ -108,7 +108,7 @@ metadata:
 spec:
   class: io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector
   tasksMax: 2
-  # no autoRestart: the sink retries during an outage. If it fails, somebody must correct something first
+  # no autoRestart: the sink retries during an outage, so a failure requires a manual fix
   listOffsets:
     toConfigMap:
       name: sink-indices-offsets
@@ -117,7 +117,7 @@ spec:
     consumer.override.isolation.level: read_committed
     # the source creates each topic with one partition; a sink would create it with the brokers' default
     consumer.override.allow.auto.create.topics: false
-    # Kafka's default assignor would give all topics to one task
+    # Kafka's default assignor would assign all topics to one task
     consumer.override.partition.assignment.strategy: 'org.apache.kafka.clients.consumer.RoundRobinAssignor,org.apache.kafka.clients.consumer.RangeAssignor'
     key.converter: io.effectivelyonce.sink.json.ExactJsonConverter
     key.converter.schemas.enable: true

@@ -1,4 +1,4 @@
-# The dead letter queues of connectors.yaml and copies.yaml. Connect would create them with the brokers' retention, and a dead letter is as old as its event.
+# The dead letter queues (DLQs) of connectors.yaml and copies.yaml. Connect would create them with the brokers' retention period, and a dead letter has the timestamp of its event.
 # Set strimzi.io/cluster to the name of your Kafka resource.
 ---
 apiVersion: kafka.strimzi.io/v1

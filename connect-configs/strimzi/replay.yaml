@@ -1,6 +1,6 @@
 # Use the CLI's replay instead of this file: docs/reference/deployment.md#strimzi. Strimzi can fail to remove its annotation
 # strimzi.io/connector-offsets, and then replays the topic again at the connector's next stop.
-# These offsets send sink-business back to the beginning of its topic, if its spec.alterOffsets names this ConfigMap.
+# These offsets rewind sink-business to the beginning of its topic, if its spec.alterOffsets refers to this ConfigMap.
 apiVersion: v1
 kind: ConfigMap
 metadata:

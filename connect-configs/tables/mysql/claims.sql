@@ -1,5 +1,5 @@
--- JDBC sink: claims that are kept forever, for event ids that are UUIDs.
--- Use only one of the claims files, because their tables have the same name.
+-- JDBC sink: the dedupe table without a retention period, for event IDs that are UUIDs.
+-- Use only one of the claims*.sql files, because their tables have the same name.
 -- Never drop or empty this table: docs/reference/tables.md says why.
 
 create table if not exists processed_events (

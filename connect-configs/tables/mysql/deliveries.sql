@@ -1,4 +1,4 @@
--- HTTP sink and SMTP sink: the result of each request or mail. The name must be the one in delivery.table.
+-- HTTP sink and SMTP sink: the result of each request or email. The name must match delivery.table.
 -- Never drop or empty this table: docs/reference/tables.md says why.
 
 create table if not exists deliveries (

@@ -1,4 +1,4 @@
--- JDBC sink with preserve.key.order=true: the dead letters that hold their key.
+-- JDBC sink with preserve.key.order=true: the dead letters that block their key.
 -- Never drop or empty this table: docs/reference/tables.md says why.
 
 create table if not exists held_records (

@@ -1,5 +1,5 @@
--- JDBC sink: claims with dedupe.retention.ms, for event.id.type=text.
--- Use only one of the claims files, because their tables have the same name.
+-- JDBC sink: the dedupe table with dedupe.retention.ms, for event.id.type=text.
+-- Use only one of the claims*.sql files, because their tables have the same name.
 -- Never drop or empty these tables: docs/reference/tables.md says why.
 
 create table if not exists processed_events (

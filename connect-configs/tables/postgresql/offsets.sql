@@ -1,4 +1,4 @@
--- JDBC sink: how far each partition is written, so that the sink notices lost commits.
+-- JDBC sink: the stored offset of each partition, with which the sink detects lost commits.
 -- Never drop or empty this table: docs/reference/tables.md says why.
 
 create table if not exists processed_offsets (

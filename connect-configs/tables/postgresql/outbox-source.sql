@@ -1,4 +1,4 @@
--- outbox-source: which connector publishes an outbox, and which rows are on their way. Create the tables in the schema of the outbox.
+-- outbox-source: which connector publishes an outbox, and which rows are in flight. Create the tables in the schema of the outbox.
 -- Never drop or empty these tables: docs/reference/tables.md says why.
 
 create table if not exists outbox_source_owners (

@@ -4,9 +4,9 @@
 # They need curl and jq, and act on the worker at $CONNECT. begin_at also needs GNU date, Kafka's scripts and a broker
 # at $KAFKA. The file is loaded into an operator's own shell, so only subshells set options or exit.
 
-# connect METHOD PATH [JSON]: repeats the request for a minute while the workers are busy
+# connect METHOD PATH [JSON]: retries the request for a minute while the workers are busy
 connect() {
-  # The procedures put a connector's name into the path as it is, and "orders#2" must not mean the connector "orders".
+  # The procedures insert connector names into the path unencoded, and "orders#2" must not address "orders".
   local answer target=${2// /%20}
   target=${target//[#]/%23}
   if [[ $target != *=* ]]; then target=${target//[?]/%3F}; fi
@@ -45,7 +45,7 @@ stop_connector() {
   connect PUT "$(connector_path "$1")/stop" && await_status "$1" '.connector.state == "STOPPED" and .tasks == []'
 }
 
-# config_of NAME: the configuration, with the consumer's name written out
+# config_of NAME: prints the configuration, with an explicit consumer name
 config_of() {
   connect GET "$(connector_path "$1")/config" | jq '
     def keep(key): if (.[key] // "") == "" then .[key] = .name else . end;
@@ -75,7 +75,7 @@ create_stopped() {
   connect POST /connectors "$connector" && stop_connector "$1" && connect DELETE "$(connector_path "$1")/offsets"
 }
 
-# set_offsets SINK TOPIC:PARTITION:OFFSET...: lets a stopped sink begin at the lowest given offset of each partition
+# set_offsets SINK TOPIC:PARTITION:OFFSET...: moves a stopped sink to the lowest specified offset of each partition
 set_offsets() {
   local offsets
   offsets=$(printf '%s\n' "${@:2}" | jq -Rn '
@@ -84,7 +84,7 @@ set_offsets() {
     connect PATCH "$(connector_path "$1")/offsets" "$offsets"
 }
 
-# begin_at SINK TIME: lets a stopped sink begin with the first record since TIME, or at the "end"
+# begin_at SINK TIME: moves a stopped sink to the first record since TIME, or to the "end"
 begin_at() {
   local topics output millis= failed= offset='^[^: ]+:[0-9]+:[0-9]+$'
   topics=$(connect GET "$(connector_path "$1")/config" | jq -er '."topics.regex" // (.topics | gsub(" *, *"; "|"))') || return
@@ -94,7 +94,7 @@ begin_at() {
       if [ -n "$millis" ]; then kafka-get-offsets.sh --bootstrap-server "$KAFKA" --topic "$topics" --time "$millis"; fi
   ) || failed=true
   grep -Ev "$offset" <<<"$output" >&2 || true
-  # Kafka's script leaves out a partition whose leader doesn't answer, and still exits with 0.
+  # Kafka's script omits a partition whose leader doesn't respond, and still exits with 0.
   if [ -n "$failed" ] || grep -q 'Skip getting offsets' <<<"$output"; then
     echo "No offset of $1 was changed, because Kafka didn't give those of every partition" >&2
     return 1
@@ -115,7 +115,7 @@ partitions_behind() {
   done
 }
 
-# set_generation SINK GENERATION: appends GENERATION to the consumer name, the index names and the keys' prefix
+# set_generation SINK GENERATION: appends GENERATION to the consumer name, the index names and the key prefix
 set_generation() {
   local config
   config=$(config_of "$1" | jq -e --arg suffix "-${2:?}" '
@@ -157,7 +157,7 @@ reset_offsets() (
   done
 )
 
-# begin_anew TIME GENERATION SINK...: stops the sinks, and lets them begin at TIME under new names
+# begin_anew TIME GENERATION SINK...: stops the sinks, and moves them to TIME under new names
 begin_anew() (
   set -o pipefail
   : "${3:?give a time, a generation and a sink}"
@@ -166,7 +166,7 @@ begin_anew() (
   done
 )
 
-# sort_snapshot SOURCE TABLE COLUMN: stops Debezium, and sorts its snapshots of the table, unless that has a query
+# sort_snapshot SOURCE TABLE COLUMN: stops Debezium, and sorts the table's snapshots unless it has a custom query
 sort_snapshot() (
   set -uo pipefail
   config=$(config_of "$1" | jq --arg table "$2" --arg column "$3" --arg list snapshot.select.statement.overrides '
@@ -175,7 +175,7 @@ sort_snapshot() (
   stop_connector "$1" && connect PUT "$(connector_path "$1")/config" "$config"
 )
 
-# start_snapshot SOURCE [SLOT psql ARGUMENT...]: lets Debezium take a snapshot, and drops the slot if it is unusable
+# start_snapshot SOURCE [SLOT psql ARGUMENT...]: makes Debezium take a snapshot, and drops the slot if it is unusable
 start_snapshot() (
   set -u
   stop_connector "$1" || exit
@@ -224,7 +224,7 @@ resume_on_new_slot() (
 # The remaining functions move the connectors $SOURCES and $SINKS from $OLD_CONNECT to $CONNECT, and the topics that
 # match $TOPICS from $OLD_KAFKA to $KAFKA. They keep their files in the current directory.
 
-# start_mirror [FILE]: starts MirrorMaker as the connector "mirror", with the further options of a JSON file
+# start_mirror [FILE]: starts MirrorMaker as the connector "mirror", with additional options from a JSON file
 start_mirror() (
   set -u
   # The defaults of the policy, the isolation level and the converters would rename the topics, copy aborted records
@@ -274,7 +274,7 @@ create_connectors() (
   for name in $SOURCES $SINKS; do create_stopped "$name" || exit; done
 )
 
-# move_connectors: stops the old sinks, creates the saved connectors, and gives the sources their saved offsets
+# move_connectors: stops the old sinks, creates the saved connectors, and restores the sources' saved offsets
 move_connectors() (
   set -u
   for name in $SINKS; do CONNECT=$OLD_CONNECT stop_connector "$name" || exit; done
@@ -285,7 +285,7 @@ move_connectors() (
   done
 )
 
-# recover_schema_history SOURCE: lets the saved Debezium for MySQL rebuild its schema history in a new topic
+# recover_schema_history SOURCE: configures the saved MySQL connector to rebuild its schema history in a new topic
 recover_schema_history() (
   set -u
   config=$(jq '."snapshot.mode" = "recovery" | ."schema.history.internal.kafka.topic" += "-moved"' "$1.config") || exit
