@@ -22,8 +22,7 @@ public final class DriverPlugins {
     public static final Pattern SECRET = Pattern.compile("(?i).*(password\\d?|secret|secretKey|token)");
 
     /** The advice that ends the message about a property which the driver doesn't know. */
-    public static final String FIX =
-            "correct or remove it. If it belongs to a driver plugin, specify that plugin too";
+    public static final String FIX = "correct or remove it. If it belongs to a driver plugin, specify that plugin too";
 
     private DriverPlugins() {}
 

@@ -95,8 +95,7 @@ class TableValidatorIT {
         String fix = "set quote.sql.identifiers=never to write to ";
         assertThat(onlyProblem(guarded().set("topics", "Orders"), "table.name.format"))
                 .contains(fix + "orders, or create it");
-        assertThat(onlyProblem(guarded().set("pk.fields", "Id"), "pk.fields"))
-                .contains(fix + "id, or add the column");
+        assertThat(onlyProblem(guarded().set("pk.fields", "Id"), "pk.fields")).contains(fix + "id, or add the column");
         assertThat(onlyProblem(guarded().set("fields.whitelist", "V"), "fields.whitelist"))
                 .contains(fix + "v, or add it");
         try (SinkTaskHarness task = guarded().start()) {

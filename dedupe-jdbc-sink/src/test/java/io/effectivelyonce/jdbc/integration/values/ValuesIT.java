@@ -32,9 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and fix.
- */
+/** Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and fix. */
 @Sampled
 class ValuesIT {
     private static PostgresExtension postgres;

@@ -58,9 +58,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Stops outboxes in the ordinary ways and follows the fixes that {@code status} prints. It also runs healthy
- * outboxes that could look stopped. The cases run at the same time, because most of them wait for an offset to become
- * old. Each kind has one case here; {@code DebeziumObservationTest} has the variants, and those that depend on timing.
+ * Stops outboxes in the ordinary ways and follows the fixes that {@code status} prints. It also runs healthy outboxes
+ * that could look stopped. The cases run at the same time, because most of them wait for an offset to become old. Each
+ * kind has one case here; {@code DebeziumObservationTest} has the variants, and those that depend on timing.
  */
 @Tag("compatibility")
 class StoppedOutboxIT {
