@@ -251,11 +251,14 @@ start_mirror() (
 # save_configs: saves each connector's configuration as NAME.config, and the variables as move.env
 save_configs() (
   set -uo pipefail
+  # The files can contain passwords. The umask protects a new file, and chmod one that already exists.
+  umask 077
   for name in $SOURCES $SINKS; do
     config=$(CONNECT=$OLD_CONNECT config_of "$name") && printf '%s\n' "$config" >"$name.config" || exit
+    chmod -- 600 "$name.config" || exit
   done
   variables=$(declare -p OLD_CONNECT OLD_KAFKA CONNECT KAFKA SOURCES SINKS TOPICS "${!EFFECTIVELY_ONCE_@}") || exit
-  printf '%s\n' "$variables" >move.env
+  printf '%s\n' "$variables" >move.env && chmod 600 move.env
 )
 
 # stop_old_sources: stops the sources on the old cluster, and saves their offsets as NAME.offsets

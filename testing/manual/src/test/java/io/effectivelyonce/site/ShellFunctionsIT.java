@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.Prerequisites;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -154,6 +157,25 @@ class ShellFunctionsIT {
                 .contains("\"source.cluster.security.protocol\": \"SSL\"", "ByteArrayConverter")
                 .doesNotContain("StringConverter")
                 .endsWith("exit 0");
+    }
+
+    @Test
+    void savesConfigsForTheirOwnerOnly(@TempDir Path folder) throws Exception {
+        String save = """
+                cd '%s'
+                OLD_CONNECT=old OLD_KAFKA=old CONNECT=new SOURCES=existing SINKS=created TOPICS=orders
+                umask 022
+                touch existing.config
+                save_configs
+                umask""".formatted(folder);
+
+        assertThat(run(save, "{'connector.class': 'DedupeJdbcSink', 'connection.password': 'secret'}"))
+                .isEqualTo("0022\nexit 0");
+        for (String file : List.of("existing.config", "created.config", "move.env")) {
+            assertThat(Files.getPosixFilePermissions(folder.resolve(file)))
+                    .as(file)
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
     }
 
     @ParameterizedTest
