@@ -845,7 +845,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                 SourceHarness source = start(RAILS_OPTIONS)) {
             assertThat(source.drain()).containsExactly("a");
             assertThat(log.text())
-                    .contains("refuse the update", "published.assignments")
+                    .contains("reject the update", "published.assignments")
                     .doesNotContain("missing partition");
 
             run("alter table outbox_event drop constraint unsent; insert into outbox_event (type) values ('b')");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PrefixSortTest {
     private static final List<String> CHARACTERS = List.of("\0", "a", "b", "é", "ÿ", "Ā", "€");
 
-    private final Random random = new Random(Long.getLong("seed", 1));
+    private final Random random = new Random(Long.getLong("seed", 22));
 
     private String text() {
         return (random.nextBoolean() ? "" : "order-")

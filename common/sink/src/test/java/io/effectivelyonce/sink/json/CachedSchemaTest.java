@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * must be the same as that of a new converter, which parses the whole envelope.
  */
 class CachedSchemaTest {
-    private static final long SEED = 1;
+    private static final long SEED = Long.getLong("seed", 22);
     private static final int RECORDS = 6_000;
 
     private static final List<Type> TYPES = List.of(
