@@ -35,6 +35,13 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     private static final Pattern DENIAL = Pattern.compile(
             "(?m)^(?:Caused by: )?org\\.apache\\.kafka\\.common\\.errors\\.(\\w*Auth(?:orization|entication)Exception: .*)");
 
+    /**
+     * Matches a message of this project's own code whose second line is an option, a request or a statement to paste.
+     * The group has the lines after the first.
+     */
+    private static final Pattern LINES_TO_PASTE =
+            Pattern.compile("\\n((?:[a-z][\\w.]*=|PUT /|GRANT |\\{\"indices\")[^\\t]*)\\tat io\\.effectivelyonce\\.");
+
     public static final String GROUP = "consumer.override.group.id";
 
     /** Connect's message for a task that a converter or a transform has failed. */
@@ -147,6 +154,23 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return traces().map(
                         trace -> sendFailureIn(trace).map(SendFailure::reason).orElseGet(() -> failureIn(trace)))
                 .toList();
+    }
+
+    /** Returns the lines that follow the first of the {@link #failures}, if they are meant to be pasted. */
+    public List<String> linesToPaste() {
+        return traces().limit(1).flatMap(Connector::linesToPasteIn).toList();
+    }
+
+    private static Stream<String> linesToPasteIn(String trace) {
+        String reason = reasonIn(trace);
+        int start = trace.lastIndexOf(reason);
+        Matcher lines = LINES_TO_PASTE.matcher(start < 0 ? "" : trace.substring(start + reason.length()));
+        return lines.lookingAt() && !reason.contains(RecordException.BEFORE_DETAIL)
+                ? lines.group(1)
+                        .split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0]
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                : Stream.empty();
     }
 
     /** Returns the first of the failures, if the connector is a source that could not write a record to Kafka. */

@@ -17,6 +17,7 @@ public final class ReportRow {
     private final Map<String, Object> cells = new LinkedHashMap<>();
     private final Map<String, Object> below = new LinkedHashMap<>();
     private final Map<String, Object> fields = new LinkedHashMap<>();
+    private final Map<String, List<String>> continuations = new LinkedHashMap<>();
     private final List<String> lastLines = new ArrayList<>();
 
     public ReportRow cell(String name, Object value) {
@@ -31,6 +32,14 @@ public final class ReportRow {
     public ReportRow below(String name, Object value) {
         below.put(name, Texts.plain(value));
         return this;
+    }
+
+    /** Continues a value from {@link #below} with lines to paste, which are never wrapped. */
+    public void continued(String name, List<String> lines) {
+        if (!lines.isEmpty()) {
+            continuations.put(name, lines);
+            fields.put(name, below.get(name) + "\n" + String.join("\n", lines));
+        }
     }
 
     /** Ends the row with a line for each sentence. The JSON output has them as one text, if there are any. */
@@ -71,6 +80,7 @@ public final class ReportRow {
                 entries.forEach((key, each) -> printer.accept(name, "    " + key + " = " + each));
             } else if (value != null && !value.toString().isEmpty()) {
                 printer.accept(name, "  " + name + ": " + value);
+                continuations.getOrDefault(name, List.of()).forEach(line -> printer.accept("", "    " + line));
             }
         });
         lastLines.forEach(line -> printer.accept("", line));

@@ -118,7 +118,8 @@ public final class ConnectorStatus {
                 || !isFine()
                 || health.isAlwaysShown()
                 || notices.values().stream().anyMatch(Notice::isAlwaysShown)) {
-            row.below("why", health.why()).below("do", health.fix());
+            row.below("why", health.why()).continued("why", connector.linesToPaste());
+            row.below("do", health.fix());
             notices.values().stream()
                     .filter(notice -> withAdvice || notice.isAlwaysShown() || notice.kind() == Notice.Kind.RATE)
                     .forEach(notice -> row.below(Texts.word(notice.kind()), notice.text()));

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.sink.EarlierRecords;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +80,40 @@ class ConnectHealthTest {
                         .map(Health::fix))
                 .contains("fix the cause and POST /connectors/Orders%20EU%3B%2A%23/tasks/0/restart, or see:"
                         + " effectively-once skip 'Orders EU;*#'");
+    }
+
+    @Test
+    void printsLinesToPasteBelowFailure() {
+        String refusal = EarlierRecords.refusal("table a is missing or empty", "restore it", "dedupe.table.create");
+        String edits = "a has changed\nprevious.a=1\nb has changed\nprevious.b=2";
+
+        assertThat(printedStatus(refusal, "io.effectivelyonce.Task"))
+                .contains(":\n    dedupe.table.create=true\n  do:");
+        assertThat(printedStatus(edits, "io.effectivelyonce.Task"))
+                .contains("\n    previous.a=1\n", "\n    previous.b=2\n");
+    }
+
+    @Test
+    void hidesFurtherLinesThatMayQuoteRecord() {
+        assertThat(printedStatus("failed\nname=private", "com.example.Parser")).doesNotContain("private");
+        assertThat(printedStatus("failed\nDetail: private", "io.effectivelyonce.Task"))
+                .doesNotContain("private");
+        assertThat(printedStatus("failed. The response: a\nname=private", "io.effectivelyonce.Task"))
+                .doesNotContain("private");
+    }
+
+    private static String printedStatus(String message, String thrower) {
+        String trace = "org.apache.kafka.connect.errors.ConnectException: Exiting\n\tat Worker.run\nCaused by: "
+                + "org.apache.kafka.connect.errors.ConnectException: " + message + "\n\tat " + thrower + ".run\n";
+        JsonNode reported = new ObjectMapper()
+                .valueToTree(Map.of("tasks", List.of(Map.of("id", 0, "state", "FAILED", "trace", trace))));
+        ConnectorStatus status = new ConnectorStatus(new Connector(Map.of("name", "sink"), Optional.of(reported)));
+        status.health = ConnectHealth.of(status.connector).orElseThrow();
+        StringWriter text = new StringWriter();
+        try (Report report = new Report(new PrintWriter(text), new PrintWriter(text), /* json= */ false)) {
+            report.table("connectors", List.of(status.row(/* withAdvice= */ false)));
+        }
+        return text.toString();
     }
 
     @Test

@@ -35,6 +35,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
             awaitFailure();
             assertThat(connect().status(name).at("/tasks/0/trace").asText())
                     .contains(name + "_events is missing or empty", "\ndedupe.table.create=true\n");
+            run("status NAME").exits(1).prints("    dedupe.table.create=true");
             connect().stop(name);
             assertThat(committed()).isEqualTo(2);
         }
