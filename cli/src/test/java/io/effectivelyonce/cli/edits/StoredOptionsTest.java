@@ -39,6 +39,9 @@ class StoredOptionsTest {
             statements | dedupe.table.layout=daily event.time.from=value.a | event.time.from=value.b | event.time.from=value.a
             statements | event.id.from=key,value.n value.converter=Json | value.converter=ExactJson | value.converter=JsonConverter
             statements | event.id.type=text header.converter=Json | header.converter=String | header.converter=JsonConverter
+            statements | preserve.key.order=true key.converter=String | key.converter=ExactJson | key.converter=StringConverter
+            statements | statements.pay.sql=select(:key) key.converter=String | key.converter=ExactJson | key.converter=StringConverter
+            statements | statements.pay.sql=select(:header.shop) header.converter=String | header.converter=Json | header.converter=StringConverter
             table      |                                | version.from=offset          | version.from=header.version
             table      |                                | version.from= version.column= | version.from=header.version
             table      | key.converter=Json key.converter.schemas.enable=true | key.converter.schemas.enable=false | key.converter.schemas.enable=true
@@ -89,6 +92,8 @@ class StoredOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             statements |                               | statements=pay,log statements.log.sql=select(2) when.in=Paid tasks.max=4
+            statements | statements.pay.sql=select(:key_id::key) key.converter=String | key.converter=Json
+            statements | key.converter=String          | key.converter=Json preserve.key.order=true statements.pay.sql=select(:key)
             statements | connection.password=a         | connection.password=b
             statements |                               | event.id.from=header.`id` event.id.type=UUID dedupe.mode=TABLE
             statements | dedupe.mode=none              | name=renamed event.id.from=key

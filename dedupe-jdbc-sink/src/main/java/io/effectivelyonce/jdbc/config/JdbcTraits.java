@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Describes a JDBC sink's configuration to the CLI and to the checks that all sinks share. */
 final class JdbcTraits extends SinkTraits {
@@ -37,6 +38,9 @@ final class JdbcTraits extends SinkTraits {
     private static final List<String> TARGET_OPTIONS = List.of(TABLE_NAME_FORMAT, QUOTE);
     private static final String RECORD_PART = "record_";
     private static final String SCHEMA = DatabaseOptions.PREFIX + "currentSchema";
+
+    /** Finds a statement's parameter that reads the key or a header, either of which may select a row. */
+    private static final Pattern KEY_OR_HEADER = Pattern.compile("(?<!:):(key|header)\\b");
 
     private final String url = values.text(DatabaseOptions.URL);
     private final IdentifierSyntax syntax = StatementOptions.syntax(values.configured());
@@ -196,6 +200,15 @@ final class JdbcTraits extends SinkTraits {
         List<String> selectors = new ArrayList<>(super.identitySelectors());
         if (isTableMode && text(PK_MODE).startsWith(RECORD_PART)) {
             selectors.add(text(PK_MODE).substring(RECORD_PART.length()));
+        }
+        if (holdsKeys) {
+            selectors.add("key");
+        }
+        for (String statement : statements) {
+            KEY_OR_HEADER
+                    .matcher(text(StatementOptions.sqlOf(statement)))
+                    .results()
+                    .forEach(found -> selectors.add(found.group(1)));
         }
         return selectors;
     }
