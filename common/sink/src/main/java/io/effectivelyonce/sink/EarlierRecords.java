@@ -29,7 +29,9 @@ public interface EarlierRecords {
     static String refusal(String finding, String restore, String option) {
         return finding + ", but Kafka has records before the task's start offset that this sink would have written."
                 + " If the sink has run before, its state is lost: " + restore + ". Resetting its offsets to anything"
-                + " but the beginning can make it start without that state. If the sink is new and should skip those"
-                + " records, add this option until it has written its first record:\n" + option + "=true\n";
+                + " but the beginning can make it start without that state. A sink without it can't deduplicate"
+                + " those records, so it can apply their events a second time. To accept that, or if the sink"
+                + " is new and should skip those records, add this option until it has written its first record:\n"
+                + option + "=true\n";
     }
 }

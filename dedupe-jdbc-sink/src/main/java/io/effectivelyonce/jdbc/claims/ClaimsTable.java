@@ -132,7 +132,9 @@ public abstract class ClaimsTable extends PluginTable {
     protected String loss() {
         return "or a part of it is missing, although consumer '" + config.consumer()
                 + "' has written before: with an empty table, redelivered events would be applied twice. Restore the"
-                + " table under this name; only if no event can be redelivered, create it with: " + definition();
+                + " table under this name; only if no event can be redelivered, create it and then set "
+                + DedupeOptions.CREATE + "=true until the sink has written a record. To create it, run: "
+                + definition();
     }
 
     /**

@@ -154,6 +154,7 @@ public abstract class AbstractSinkTablesIT extends SuitePart {
                     .isInstanceOf(ConnectException.class)
                     .hasMessageContaining("dedupe table processed_events or a part of it is missing")
                     .hasMessageContaining("consumer 'payments' has written before")
+                    .hasMessageContaining("dedupe.table.create=true")
                     .hasMessageContaining("CREATE TABLE");
         }
         assertThat(server.payments().problems())
