@@ -32,6 +32,8 @@ import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.SinkOptions;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -183,8 +185,16 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         Dialect dialect = Dialects.of(config);
         String activity = "inspecting the sink's own tables";
         return dialect.claimsTable().stream().anyMatch(table -> !database.run(activity, table::exists))
+                || database.run(activity, connection -> hasEmptiedClaims(connection, dialect))
                 || dialect.offsetsTable().stream()
                         .anyMatch(table -> !database.run(activity, connection -> table.hasRows(connection, written)));
+    }
+
+    private boolean hasEmptiedClaims(Connection connection, Dialect dialect) throws SQLException {
+        return config.claims().filter(claims -> claims.retention().isEmpty()).isPresent()
+                && OffsetsTable.tracesOfClaims(connection, dialect.offsetsTable())
+                        .exist()
+                && !dialect.claimsTable().orElseThrow().hasRows(connection);
     }
 
     @Override

@@ -44,6 +44,11 @@ public abstract class ClaimsTable extends PluginTable {
         return claims.with("_horizon");
     }
 
+    /** Returns a query for any one claim. It stops at the first row, whatever the plan and the size of the table. */
+    public String selectAny() {
+        return "SELECT 1 FROM " + name.sql() + " LIMIT 1";
+    }
+
     /** Reads the columns and the keys of the existing table. */
     public abstract ClaimsLayout layout(Connection connection) throws SQLException;
 

@@ -200,6 +200,12 @@ public record JdbcSinkConfig(
         return claims.isPresent() || hasVersions();
     }
 
+    /** A retention period can empty the claims table, and only the offsets table shows that it had claims. */
+    public boolean detectsEmptiedClaims() {
+        return offsets().isPresent()
+                && claims().filter(table -> table.retention().isEmpty()).isPresent();
+    }
+
     /** Returns whether table mode updates existing rows. */
     public boolean replacesRows() {
         return table.filter(rows -> rows.mode() != TableConfig.InsertMode.INSERT)

@@ -41,8 +41,10 @@ public abstract class OffsetsTable extends PluginTable {
     /** This regular expression matches the suffix that follows the topic's name in a counter row. */
     protected static final String ANY_COUNTER = OffsetUpdate.ANY_COUNTER;
 
+    /** The suffix of the row that {@link #storeClaimed} writes. */
+    public static final String CLAIMED = " (claimed)";
+
     private static final String HELD = " (held)";
-    private static final String CLAIMED = " (claimed)";
     private static final String DELETES = " (deletes)";
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetsTable.class);

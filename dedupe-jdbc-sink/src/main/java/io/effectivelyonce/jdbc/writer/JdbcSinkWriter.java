@@ -107,6 +107,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         AtomicBoolean connectedBefore = new AtomicBoolean();
         TooOldRecordHandler tooOld = new TooOldRecordHandler(config.tooOld(), taskMetrics);
         RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, taskMetrics, scheduler());
+        EmptiedClaimsCheck emptiedClaims = new EmptiedClaimsCheck(config);
         Map<PartitionAssignment, WrittenOffsets.Own> writtenBefore = new ConcurrentHashMap<>();
         for (int i = 0; i < queues.size(); i++) {
             boolean first = i == 0;
@@ -122,6 +123,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             TransactionWriter transactions = new TransactionWriter(
                     new NewEventFilter(context, tooOld),
                     new OffsetSteps(context, recreatedTopics, new MovedKeyCheck(config, scheduler(), writtenBefore)),
+                    emptiedClaims,
                     config,
                     fence,
                     monitor);

@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 final class TransactionWriter {
     private final NewEventFilter newEvents;
     private final OffsetSteps offsetSteps;
+    private final EmptiedClaimsCheck emptiedClaims;
     private final JdbcSinkConfig config;
     private final CommitFence fence;
     private final SlowTransactionMonitor monitor;
@@ -60,11 +61,13 @@ final class TransactionWriter {
     TransactionWriter(
             NewEventFilter newEvents,
             OffsetSteps offsetSteps,
+            EmptiedClaimsCheck emptiedClaims,
             JdbcSinkConfig config,
             CommitFence fence,
             SlowTransactionMonitor monitor) {
         this.newEvents = newEvents;
         this.offsetSteps = offsetSteps;
+        this.emptiedClaims = emptiedClaims;
         this.singleRecordFailures =
                 new SingleRecordFailureCheck(config.connection().kind());
         this.recurringKeys = new RecurringKeys(config);
@@ -203,10 +206,12 @@ final class TransactionWriter {
             throw new RepeatException(RepeatReason.NEW_TABLES_READ);
         }
         Map<EventId, Long> beforeClaims = offsetSteps.beforeClaims(events);
+        boolean expectsClaims = !events.isEmpty() && emptiedClaims.expectsRows();
         ClaimResult claims = newEvents.beginTransaction(
                 session.transactionStarter(), events, offsets, beforeClaims.keySet(), attempt);
         if (offsets.isPresent()) {
             verifyOffsets(session, offsets.get());
+            emptiedClaims.check(session, expectsClaims);
             boolean readStarts = offsetSteps.refreshStarts(session, records, offsets.get());
             // The claims were made before this transaction had read where the claims of a partition begin.
             if (readStarts && !offsetSteps.beforeClaims(events).equals(beforeClaims)) {
@@ -227,6 +232,7 @@ final class TransactionWriter {
             offsetSteps.lowerInSeparateTransaction(session, offsets);
         }
         if (decision != Decision.CONTINUE) {
+            emptiedClaims.rewinding();
             throw new RepeatException(RepeatReason.REWIND);
         }
     }
@@ -349,6 +355,9 @@ final class TransactionWriter {
     /** Reports the records that are outside the deduplication window, and signs of a recreated topic. */
     void afterCommit(List<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets) {
         newEvents.reportTooOld(results);
+        if (results.stream().anyMatch(TransactionWriter::isApplied)) {
+            emptiedClaims.claimsCommitted();
+        }
         offsets.ifPresent(stored -> offsetSteps.committed(results, stored));
     }
 

@@ -59,6 +59,58 @@ public abstract class AbstractLostRowsIT extends SuitePart {
         assertWaitsAndEndsAt(10, 14);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"TRUNCATE processed_events", "DELETE FROM processed_events"})
+    void waitsForEmptiedClaims(String loss) {
+        writeForMinute(server.counting());
+
+        assertWaitsForClaimsAfter(loss);
+    }
+
+    @Test
+    void waitsForEmptiedClaimsWithTrigger() {
+        db.run(server.pick(
+                JdbcSinkProperties.triggerOn("accounts"),
+                "CREATE TRIGGER unchanged BEFORE UPDATE ON accounts FOR EACH ROW SET NEW.trail = NEW.trail"));
+        writeForMinute(server.counting());
+
+        assertWaitsForClaimsAfter("TRUNCATE processed_events");
+    }
+
+    @Test
+    void waitsForEmptiedClaimsWithSeveralWriters() {
+        writeForMinute(server.counting());
+        task.stop();
+        start(server.counting().set("writers", "3"));
+        cluster.append(payment(10, id(0), 1));
+        task.awaitOutcomes();
+
+        assertWaitsForClaimsAfter("TRUNCATE processed_events", 11);
+    }
+
+    private void assertWaitsForClaimsAfter(String loss) {
+        assertWaitsForClaimsAfter(loss, 10);
+    }
+
+    /** A duplicate and a new event arrive after the loss. */
+    private void assertWaitsForClaimsAfter(String loss, int nextOffset) {
+        db.run("CREATE TABLE kept_events AS SELECT * FROM processed_events");
+        db.run(loss);
+        cluster.append(List.of(payment(nextOffset, id(1), 1), payment(nextOffset + 1, id(100), 1)));
+
+        assertThat(awaitLog("processed_events has been emptied")).contains("don't restart", "restore");
+        assertThat(balance()).isEqualTo("10");
+        try (SinkInspector<?> inspector =
+                new JdbcInspector.Provider().inspect(server.counting().config())) {
+            assertThat(inspector.hasLostState(List.of(PARTITION))).isTrue();
+        }
+
+        db.run("INSERT INTO processed_events SELECT * FROM kept_events");
+        task.awaitOutcomes();
+        assertThat(balance()).isEqualTo("11");
+        assertThat(task.deadLetters()).isEmpty();
+    }
+
     @Test
     void showsLossToCli() {
         writeForMinute(server.counting());
