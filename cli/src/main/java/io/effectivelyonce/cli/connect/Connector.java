@@ -165,12 +165,18 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         String reason = reasonIn(trace);
         int start = trace.lastIndexOf(reason);
         Matcher lines = LINES_TO_PASTE.matcher(start < 0 ? "" : trace.substring(start + reason.length()));
-        return lines.lookingAt() && !reason.contains(RecordException.BEFORE_DETAIL)
-                ? lines.group(1)
-                        .split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0]
-                        .lines()
-                        .filter(line -> !line.isBlank())
-                : Stream.empty();
+        if (!lines.lookingAt() || reason.contains(RecordException.BEFORE_DETAIL)) {
+            return Stream.empty();
+        }
+        // An invalid option's value may be a secret, and may span several lines.
+        String message = reason + lines.group(1);
+        if (!Texts.withoutInvalidValue(message).equals(message)) {
+            return Stream.empty();
+        }
+        return lines.group(1)
+                .split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0]
+                .lines()
+                .filter(line -> !line.isBlank());
     }
 
     /** Returns the first of the failures, if the connector is a source that could not write a record to Kafka. */

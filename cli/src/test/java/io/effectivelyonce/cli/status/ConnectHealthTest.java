@@ -102,6 +102,13 @@ class ConnectHealthTest {
                 .doesNotContain("private");
     }
 
+    @Test
+    void hidesFurtherLinesOfInvalidValue() {
+        String message = "Invalid value a\ntoken=private for configuration headers: it has two lines";
+
+        assertThat(printedStatus(message, "io.effectivelyonce.Task")).doesNotContain("private");
+    }
+
     private static String printedStatus(String message, String thrower) {
         String trace = "org.apache.kafka.connect.errors.ConnectException: Exiting\n\tat Worker.run\nCaused by: "
                 + "org.apache.kafka.connect.errors.ConnectException: " + message + "\n\tat " + thrower + ".run\n";

@@ -260,6 +260,7 @@ class CompatibilityIT {
                         .containsExactly("eve"));
         sink.putAll(
                 Map.of("name", name + "_sink", "key.converter", "LongConverter", "value.converter", "JsonConverter"));
+        sink.put("previous.key.converter", "StringConverter");
         assertThat(rest(line).validate(sink.get("connector.class"), sink)).isEmpty();
         rest(line).delete(name + "_source");
         rest(line).delete(name + "_sink");
