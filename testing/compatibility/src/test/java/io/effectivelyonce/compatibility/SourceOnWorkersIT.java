@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What outbox-source needs of a worker although no Javadoc promises it, with and without exactly-once support. */
-@Tag("slow") // PollingOutboxIT and ChaosIT run the source on the default worker in CI.
+@Tag("compatibility")
 @ParameterizedClass
 @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workersOrDefault")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

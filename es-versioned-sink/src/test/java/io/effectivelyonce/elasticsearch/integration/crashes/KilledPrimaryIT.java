@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Guarantee 1 if the node of the primary is lost: a record whose offset was committed is on the replica. */
-@Tag("slow") // in CI, ReplicatedConflictsTest checks the same rule with a model of the server
+@Tag("compatibility")
 class KilledPrimaryIT {
     private final SinkRecords topic = SinkRecords.newTopic();
     private final SinkRecords replayed = SinkRecords.newTopic();

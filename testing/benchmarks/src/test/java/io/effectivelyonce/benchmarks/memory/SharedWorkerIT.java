@@ -10,13 +10,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code bin/bench memory} with a fifth of the tasks, in a heap that their own limits would overflow. */
-@Tag("slow") // The sinks' own tests limit the memory of pending records in CI.
 class SharedWorkerIT {
     private static final long HEAP = 256L << 20;
     private static final int ORDERS = 2_500;

@@ -27,7 +27,7 @@ abstract class AbstractOffsetIdsIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("slow") // CI follows the same repair on an empty topic.
     void repairsSinksOnMirror() throws Exception {
         fillOldTopic("mirrored");
         mirror();

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * Moves the sample pipeline by the runbook. Debezium reads the shop's outbox, and outbox-source polls the outbox of
  * e-mails. The tests are the stages of one history, because each move needs the traces that the earlier ones have left.
+ * So the first two stages, which the build runs, also run before the slow ones in {@code bin/compatibility}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

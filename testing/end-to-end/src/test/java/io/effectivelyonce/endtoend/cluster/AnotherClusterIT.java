@@ -5,7 +5,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Runs the tests of the page "Another Kafka cluster" on one pair of clusters. */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("FaultRun") // A small machine has room for only one further set of servers at a time.
-@Tag("slow") // CI has mirrors and recreated topics in AbstractTablesIT and in the sinks' own tests.
 class AnotherClusterIT {
     private static TwoClusters clusters;
 

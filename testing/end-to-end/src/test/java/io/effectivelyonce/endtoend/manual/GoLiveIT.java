@@ -19,7 +19,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Follows docs/operating/go-live.md on workers with Kafka's own properties, and then kills the worker. */
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow") // StartPageIT uses Kafka's own properties in CI, and ChaosIT kills a worker.
 class GoLiveIT {
     private final Pipeline shared;
     private final UnchangedWorkers workers;

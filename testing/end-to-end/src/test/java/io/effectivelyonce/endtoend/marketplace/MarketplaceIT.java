@@ -32,7 +32,6 @@ import java.util.Random;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * the worker and uses the example's files unchanged.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow") // ChaosIT kills a worker and replays in CI.
 class MarketplaceIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Checkout CHECKOUT = Checkout.find();

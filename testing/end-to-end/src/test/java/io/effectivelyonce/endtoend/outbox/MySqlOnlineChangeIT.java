@@ -32,7 +32,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +41,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * pt-online-schema-change and gh-ost do it. Other tests alter a table in a way that Debezium can't follow, or fill it
  * before the connector exists.
  */
-@Tag("slow") // CI runs Debezium's sample for MySQL in MySqlFailoverIT, and snapshots in SnapshotOrderIT.
 class MySqlOnlineChangeIT {
     private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
     private static final String SKIP = "schema.history.internal.skip.unparseable.ddl";

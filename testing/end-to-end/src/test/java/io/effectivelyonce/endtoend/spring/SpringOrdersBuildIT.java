@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SpringOrdersIT") // Two Mavens must not download the same jars at the same time.
-@Tag("slow") // SpringOrdersIT builds and runs the example in CI.
 class SpringOrdersBuildIT {
     private final Checkout checkout = Checkout.find();
 
