@@ -20,6 +20,7 @@ import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.config.TaskPurpose;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.selector.DeleteTargetCheck;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.time.Duration;
@@ -68,6 +69,10 @@ public final class HttpSinkConfig extends DeliveryConfig {
 
     public boolean acceptsShadowedFields() {
         return Risk.SHADOWED_FIELDS.isAcceptedIn(props);
+    }
+
+    public DeleteTargetCheck deleteTargets() {
+        return new DeleteTargetCheck(props, "URL");
     }
 
     /** How long establishing a connection may take. */

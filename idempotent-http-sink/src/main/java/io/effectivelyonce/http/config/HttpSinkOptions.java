@@ -25,7 +25,7 @@ public final class HttpSinkOptions extends SinkOptions {
     public static final HttpSinkOptions INSTANCE = new HttpSinkOptions();
 
     private HttpSinkOptions() {
-        super(HttpSinkOptions::define, Risk.REPEATED_REQUESTS, Risk.LITERAL_PLACEHOLDERS);
+        super(HttpSinkOptions::define, Risk.MISDIRECTED_DELETES, Risk.REPEATED_REQUESTS, Risk.LITERAL_PLACEHOLDERS);
     }
 
     private static void define(ConfigDef options) {

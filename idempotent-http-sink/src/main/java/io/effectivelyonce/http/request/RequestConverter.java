@@ -12,9 +12,17 @@ import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.event.EventIdOptions;
+import io.effectivelyonce.sink.selector.DeleteTargetCheck;
+import io.effectivelyonce.sink.selector.Placeholder;
+import io.effectivelyonce.sink.selector.Selector;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +44,8 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
     private final RequestBodyRenderer body;
     private final RequestIds ids;
     private final RequestHeaders headers;
+    private final DeleteTargetCheck deleteTargets;
+    private final Map<String, List<Selector>> addressing;
     private boolean hasLoggedTombstone;
 
     public RequestConverter(HttpSinkConfig config) {
@@ -49,6 +59,33 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
                 config.acceptsShadowedFields());
         this.body = new RequestBodyRenderer(this.config, config.idempotency().bodyField(), values);
         this.headers = new RequestHeaders(this.config, config.idempotency(), config.credentials(), values);
+        this.deleteTargets = config.deleteTargets();
+        this.addressing = addressing(this.config, config.eventId().selectors(), ids.needsEventId());
+    }
+
+    /** Returns the selectors that identify a request's resource or its event, by option. */
+    private static Map<String, List<Selector>> addressing(
+            RequestConfig config, List<Selector> ofEventId, boolean needsEventId) {
+        Map<String, List<Selector>> selectors = new LinkedHashMap<>();
+        BiConsumer<String, Stream<Placeholder>> add = (option, placeholders) -> selectors.put(
+                option,
+                placeholders
+                        .flatMap(each -> each.name().equals(ValueWriter.EVENT_ID)
+                                ? Stream.concat(Stream.of(each.selector()), ofEventId.stream())
+                                : Stream.of(each.selector()))
+                        .toList());
+        add.accept(RequestOptions.URL, config.url().placeholders());
+        add.accept(
+                RequestOptions.HEADERS,
+                config.headers().stream().flatMap(each -> each.value().placeholders()));
+        config.reconciliation().ifPresent(query -> {
+            add.accept(TableOptions.RECONCILE_URL, query.url().placeholders());
+            add.accept(TableOptions.RECONCILE_TEXT, query.text().placeholders());
+        });
+        if (needsEventId) {
+            selectors.put(EventIdOptions.FROM, ofEventId);
+        }
+        return selectors;
     }
 
     @Override
@@ -57,6 +94,13 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
         if (deletes && config.onNull() != NullValues.DELETE) {
             return tombstone(record);
         }
+        if (deletes) {
+            config.url()
+                    .path()
+                    .placeholders()
+                    .forEach(each -> deleteTargets.requireNameOfWrites(record, RequestOptions.URL, each));
+        }
+        deleteTargets.requireRealAddress(record, addressing);
         String method = deletes ? DELETE : config.method();
         Optional<String> eventId = ids.eventId(record);
         Optional<String> key = ids.idempotencyKey(eventId);

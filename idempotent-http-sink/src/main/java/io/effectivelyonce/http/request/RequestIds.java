@@ -29,10 +29,11 @@ final class RequestIds {
      * @throws RecordException if it is needed but missing
      */
     Optional<String> eventId(SinkRecord record) {
-        if (!idempotency.enabled() && !signed && config.deliveryTable().isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(requiredEventId(record));
+        return needsEventId() ? Optional.of(requiredEventId(record)) : Optional.empty();
+    }
+
+    boolean needsEventId() {
+        return idempotency.enabled() || signed || config.deliveryTable().isPresent();
     }
 
     String requiredEventId(SinkRecord record) {

@@ -139,6 +139,10 @@ public final class UrlTemplate {
         return query;
     }
 
+    public Stream<Placeholder> placeholders() {
+        return Stream.concat(path.placeholders(), query.placeholders());
+    }
+
     /** Whether the path or the query depends on the record. */
     public boolean hasSelectors() {
         return !path.isLiteral() || !query.isLiteral();
@@ -146,7 +150,7 @@ public final class UrlTemplate {
 
     /** Whether it can't be rendered for a record without a value. */
     public boolean needsValue() {
-        return Stream.concat(path.placeholders(), query.placeholders())
+        return placeholders()
                 .anyMatch(each -> !each.isOptional() && each.selector().root() == SelectorRoot.VALUE);
     }
 
@@ -169,8 +173,7 @@ public final class UrlTemplate {
      * the same URL.
      */
     private void refuseLostBytes(SinkRecord record) {
-        Stream.concat(path.placeholders(), query.placeholders())
-                .forEach(each -> LostBytes.refuse(each.selector(), each.select(record)));
+        placeholders().forEach(each -> LostBytes.refuse(each.selector(), each.select(record)));
     }
 
     /** Rejects an empty value, because the path would then mean the parent resource, often a whole collection. */

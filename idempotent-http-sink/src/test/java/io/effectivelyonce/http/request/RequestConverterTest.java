@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -407,6 +409,88 @@ class RequestConverterTest {
         assertThatThrownBy(() -> body.apply("\uFFFD7\uFFFD|\uFFFD}*\uFFFDD?Z"))
                 .hasMessageContaining("Set key.converter");
         assertThatThrownBy(() -> body.apply("\0\0\0\0\0\0\0*")).hasMessageContaining("LongConverter");
+    }
+
+    /** A change of the row 7, as an envelope or unwrapped. In a delete, Debezium has filled in the part number. */
+    private static SinkRecord changeOfPart(boolean isEnvelope, boolean isDelete) {
+        Map<String, Object> value = isEnvelope
+                ? Map.of("op", isDelete ? "d" : "u", "before", Map.of("id", 7, "part_no", 0))
+                : Map.of("__deleted", Boolean.toString(isDelete), "id", 7, "part_no", 0);
+        return SinkRecords.topic("parts")
+                .id(UUID.fromString(Records.ID))
+                .header("tenant", "0")
+                .key(Map.of("id", 7))
+                .value(value);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, http.api.url, " + URL + "/${value.before.part_no}",
+        "false, http.api.url, " + URL + "?part=${part_no?}",
+        "false, headers, X-Part:${part_no}",
+        "true, event.id.from, 'value.before.part_no,value.op'"
+    })
+    void failsAtDebeziumDeleteThatIsAddressedByNonKeyColumn(boolean isEnvelope, String option, String text) {
+        String[] options = {"idempotency.key.header", "Key", "event.id.type", "text", option, text};
+        SinkRecord delete = changeOfPart(isEnvelope, /* isDelete= */ true);
+
+        assertThatThrownBy(() -> request(delete, options))
+                .isInstanceOfSatisfying(
+                        RecordException.class, e -> assertThat(e.reaction()).isEqualTo(Reaction.FAIL))
+                .hasMessageContainingAll(option + " reads", "part_no", "misdirected-deletes");
+        assertThatNoException().isThrownBy(() -> request(changeOfPart(isEnvelope, /* isDelete= */ false), options));
+        assertThatNoException()
+                .isThrownBy(
+                        () -> request(delete, "accept.risks", "repeated-requests,misdirected-deletes", option, text));
+    }
+
+    @Test
+    void sendsDebeziumDeleteWithNonKeyColumnInItsBody() {
+        DeliveryRequest request = request(
+                changeOfPart(/* isEnvelope= */ false, /* isDelete= */ true),
+                "http.api.url",
+                URL + "/${id}/${event.id}",
+                "request.body",
+                "{\"part\": \"${part_no}\"}");
+
+        assertThat(request.uri()).hasToString(URL + "/7/" + Records.ID);
+        assertThat(body(request)).isEqualTo("{\"part\":0}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ValueToKey, key.id", "HeaderFrom$Value, header.tenant"})
+    void failsAtCopiedColumnOfDebeziumDeleteOnlyIfTheUrlReadsIt(String transform, String copy) {
+        Function<String, DeliveryRequest> sendTo = url -> request(
+                changeOfPart(/* isEnvelope= */ false, /* isDelete= */ true),
+                "http.api.url",
+                url,
+                "idempotency.key.header",
+                "Key",
+                "transforms",
+                "copy",
+                "transforms.copy.type",
+                "org.apache.kafka.connect.transforms." + transform,
+                "transforms.copy.fields",
+                "part_no",
+                "transforms.copy.headers",
+                "tenant");
+
+        assertThatThrownBy(() -> sendTo.apply(URL + "/${" + copy + "}")).hasMessageContaining("misdirected-deletes");
+        assertThat(sendTo.apply(URL).uri()).hasToString(URL);
+    }
+
+    @Test
+    void failsAtTombstoneWhosePathHasItsTimestamp() {
+        Function<String, DeliveryRequest> delete = rest -> request(
+                SinkRecords.timestamped(0, Records.of(null)),
+                "http.api.url",
+                URL + rest,
+                "behavior.on.null.values",
+                "delete");
+
+        assertThatThrownBy(() -> delete.apply("/${timestamp.yyyy}/${key}"))
+                .hasMessageContainingAll("a different URL", "misdirected-deletes");
+        assertThat(delete.apply("/${key}?at=${timestamp}").uri()).hasToString(URL + "/key-1?at=0");
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class SmtpSinkOptions extends SinkOptions {
     private static final String JAVA_MAIL = "use smtp.host, smtp.port, smtp.security, smtp.user and smtp.password";
 
     private SmtpSinkOptions() {
-        super(SmtpSinkOptions::define, Risk.LITERAL_PLACEHOLDERS);
+        super(SmtpSinkOptions::define, Risk.MISDIRECTED_DELETES, Risk.LITERAL_PLACEHOLDERS);
     }
 
     private static void define(ConfigDef options) {

@@ -12,7 +12,9 @@ import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.selector.DeleteTargetCheck;
 import io.effectivelyonce.sink.selector.RecordTemplate;
+import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.smtp.config.AttachmentOptions;
 import io.effectivelyonce.smtp.config.MailOptions;
 import io.effectivelyonce.smtp.config.SmtpSinkConfig;
@@ -53,6 +55,10 @@ public final class MailRenderer {
     private final List<HeaderTemplate> headers;
     private final Map<String, MustacheTemplate> bodies;
     private final List<AttachmentTemplate> attachments;
+    private final DeleteTargetCheck deleteTargets;
+
+    /** The selectors that identify an email's recipients or its event, by option. */
+    private final Map<String, List<Selector>> addressing = new LinkedHashMap<>();
 
     public MailRenderer(SmtpSinkConfig config) {
         this.options = config.values();
@@ -79,6 +85,11 @@ public final class MailRenderer {
         this.attachments = AttachmentOptions.of(options).stream()
                 .map(keys -> new AttachmentTemplate(keys, options))
                 .toList();
+        this.deleteTargets = new DeleteTargetCheck(options.configured());
+        for (String option : List.of(MailOptions.TO, MailOptions.CC, MailOptions.BCC)) {
+            addressing.put(option, AddressTemplate.parse(options.text(option)).selectors());
+        }
+        addressing.put(EventIdOptions.FROM, ids.selectors());
     }
 
     private AddressHeader addressHeader(String name, String option) {
@@ -95,6 +106,7 @@ public final class MailRenderer {
      * @throws RecordException if the record is invalid; the message identifies the option
      */
     public MailContent render(SinkRecord record) {
+        deleteTargets.requireRealAddress(record, addressing);
         String eventId = eventId(record);
         Map<String, List<Mailbox>> mailboxes = new LinkedHashMap<>();
         for (AddressHeader header : addresses) {

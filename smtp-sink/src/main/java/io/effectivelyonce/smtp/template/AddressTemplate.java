@@ -4,6 +4,7 @@ import io.effectivelyonce.delivery.template.ValueWriter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
+import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.UnionStructs;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -32,6 +33,8 @@ public final class AddressTemplate {
 
     /** The part of a template between two commas. */
     private interface Entry {
+        RecordTemplate address();
+
         List<Mailbox> render(SinkRecord record, ValueWriter values);
     }
 
@@ -48,7 +51,7 @@ public final class AddressTemplate {
     }
 
     /** A value that is one address with or without a name, or an array of them. */
-    private record Selected(RecordTemplate template, Placeholder placeholder) implements Entry {
+    private record Selected(RecordTemplate address, Placeholder placeholder) implements Entry {
         @Override
         public List<Mailbox> render(SinkRecord record, ValueWriter values) {
             if (UnionStructs.unwrap(values.select(placeholder, record)).value() instanceof List<?> elements) {
@@ -56,7 +59,7 @@ public final class AddressTemplate {
                         .map(element -> Mailbox.parse(element instanceof String text ? text.strip() : ""))
                         .toList();
             }
-            String text = values.render(template, record).orElse("").strip();
+            String text = values.render(address, record).orElse("").strip();
             return text.isEmpty() && placeholder.isOptional() ? List.of() : List.of(Mailbox.parse(text));
         }
     }
@@ -105,6 +108,14 @@ public final class AddressTemplate {
     /** Returns how many entries the template has. */
     public int size() {
         return entries.size();
+    }
+
+    /** Returns the selectors of the addresses, without those that only fill a display name. */
+    public List<Selector> selectors() {
+        return entries.stream()
+                .flatMap(entry -> entry.address().placeholders())
+                .map(Placeholder::selector)
+                .toList();
     }
 
     /**

@@ -93,6 +93,33 @@ class MailConverterTest {
                 .hasMessageContaining("Have the producer write the header as text");
     }
 
+    /** Debezium has filled the deleted row's columns outside the key with their defaults. */
+    private Mail convertDebeziumDelete() {
+        value.putAll(Map.of("__deleted", "true", "owner", "nobody@example.com"));
+        return convert(SinkRecords.topic("mails")
+                .id(ID)
+                .key(Map.of("to", "ann@example.com"))
+                .value(value));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mail.to, ${owner}", "mail.cc, Owner <${owner?}>", "mail.bcc, ${owner}", "event.id.from, value.owner"})
+    void failsAtDebeziumDeleteThatIsAddressedByNonKeyColumn(String option, String text) {
+        config.putAll(Map.of(option, text, "event.id.type", "text"));
+        assertThatThrownBy(this::convertDebeziumDelete)
+                .hasMessageContainingAll(option + " reads value.owner", "misdirected-deletes");
+
+        config.put("accept.risks", "misdirected-deletes");
+        assertThat(convertDebeziumDelete().recipients()).isNotEmpty();
+    }
+
+    @Test
+    void sendsDebeziumDeleteWithNonKeyColumnsInItsText() {
+        config.putAll(
+                Map.of("mail.to", "${subject} <${to}>", "mail.subject", "${owner}", "template.text", "{{owner}}"));
+        assertThat(convertDebeziumDelete().recipients()).containsExactly("ann@example.com");
+    }
+
     @Test
     void keepsRandomNamesAndSubjectsAsText() throws MessagingException {
         config.put("mail.to", "${subject} <${to}>");

@@ -31,6 +31,7 @@ public final class DeleteTargetCheck {
     private static final Selector CONNECTOR = Selector.parse("value.source.connector");
 
     private final boolean isAccepted;
+    private final String kindOfTarget;
 
     /** The original name of each value field that the sink's transforms rename, by its new name. */
     private final Map<String, String> originalNames = new HashMap<>();
@@ -41,6 +42,9 @@ public final class DeleteTargetCheck {
     /** The columns that transforms copy into the key or the headers, by the option that lists them. */
     private final Map<String, List<String>> copiedColumns = new HashMap<>();
 
+    /** The column that a transform copies into each header, by the header's name. */
+    private final Map<String, String> columnsOfHeaders = new HashMap<>();
+
     /** Debezium's transform marks a delete in this field, which a later transform may rename. */
     private Selector deleted = Selector.valueField("__deleted");
 
@@ -50,6 +54,12 @@ public final class DeleteTargetCheck {
 
     /** @param props the options of a sink, with those of its transforms */
     public DeleteTargetCheck(Map<String, String> props) {
+        this(props, "table or index");
+    }
+
+    /** @param kindOfTarget what messages call the place to which a delete goes */
+    public DeleteTargetCheck(Map<String, String> props, String kindOfTarget) {
+        this.kindOfTarget = kindOfTarget;
         this.isAccepted = Risk.MISDIRECTED_DELETES.isAcceptedIn(props);
         RawOptions.list(props, "transforms").forEach(name -> readTransform(props, "transforms." + name));
     }
@@ -58,7 +68,12 @@ public final class DeleteTargetCheck {
         String type = RawOptions.text(props, transform + ".type");
         if (type.endsWith("ValueToKey") || type.endsWith("HeaderFrom$Value")) {
             keyIsFromValue |= type.endsWith("ValueToKey");
-            copiedColumns.put(transform + ".fields", RawOptions.list(props, transform + ".fields"));
+            List<String> columns = RawOptions.list(props, transform + ".fields");
+            List<String> headers = RawOptions.list(props, transform + ".headers");
+            copiedColumns.put(transform + ".fields", columns);
+            for (int i = 0; i < Math.min(columns.size(), headers.size()); i++) {
+                columnsOfHeaders.put(headers.get(i), columns.get(i));
+            }
         } else if (type.endsWith("ExtractField$Key")) {
             extractedKeyField = Optional.of(RawOptions.text(props, transform + ".field"));
         } else if (type.endsWith("TimestampRouter")) {
@@ -121,7 +136,7 @@ public final class DeleteTargetCheck {
      */
     public void requireRealValues(SinkRecord delete, String option, Collection<Selector> selectors) {
         copiedColumns.forEach((transformOption, columns) -> columns.stream()
-                .filter(column -> !isReal(column, delete))
+                .filter(column -> !isReal(List.of(column), delete))
                 .findFirst()
                 .ifPresent(column -> fail(transformOption, Selector.valueField(column))));
         for (Selector selector : selectors) {
@@ -129,6 +144,34 @@ public final class DeleteTargetCheck {
                 fail(option, selector);
             }
         }
+    }
+
+    /**
+     * Fails the task if a request or an email is addressed by a column that may be made up in this record. Unlike
+     * {@link #requireRealValues}, it allows a copy of such a column in a key or header that no selector reads.
+     *
+     * @param addressing the selectors that determine the destination or the event ID, by option
+     */
+    public void requireRealAddress(SinkRecord record, Map<String, List<Selector>> addressing) {
+        if (mayHaveMadeUpValues(record)) {
+            addressing.forEach((option, selectors) -> selectors.stream()
+                    .filter(selector -> mayBeMadeUp(selector, record))
+                    .findFirst()
+                    .ifPresent(selector -> fail(option, selector)));
+        }
+    }
+
+    private boolean mayBeMadeUp(Selector selector, SinkRecord delete) {
+        return switch (selector.root()) {
+            // A placeholder that finds no field, such as ${event.id}, doesn't stand for a column.
+            case VALUE -> selector.find(delete, SelectedValue.missing()).present() && !isReal(selector.path(), delete);
+            case KEY -> keyIsFromValue;
+            case HEADER -> {
+                String column = columnsOfHeaders.get(selector.path().get(0));
+                yield column != null && !isReal(List.of(column), delete);
+            }
+            default -> false;
+        };
     }
 
     private boolean isReal(List<String> path, SinkRecord delete) {
@@ -188,7 +231,8 @@ public final class DeleteTargetCheck {
         if (!isAccepted) {
             throw new RecordException(
                     RecordException.Reaction.FAIL,
-                    "the delete may go to a different table or index from the data that it deletes, because " + cause
+                    "the delete may go to a different " + kindOfTarget + " from the data that it deletes, because "
+                            + cause
                             + ". Use a name that is the same for all records of a key, or stop deleting. If each"
                             + " delete does get the name of its key's writes, " + ACCEPT);
         }

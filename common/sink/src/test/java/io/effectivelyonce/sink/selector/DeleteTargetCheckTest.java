@@ -55,6 +55,15 @@ class DeleteTargetCheckTest {
     }
 
     @Test
+    void allowsHeaderThatIsCopiedFromTheEnvelope() {
+        Map<String, String> props =
+                Map.of("transforms", "t", "transforms.t.type", "HeaderFrom$Value", "transforms.t.fields", "op");
+
+        assertThat(fails(props, record().value(Map.of("op", "d", "before", Map.of("id", 1))), "header.op"))
+                .isFalse();
+    }
+
+    @Test
     void detectsDeleteByHeader() {
         assertThat(fails(Map.of(), record().header("__op", "d").value(Map.of("part", 0)), "value.part"))
                 .isTrue();
