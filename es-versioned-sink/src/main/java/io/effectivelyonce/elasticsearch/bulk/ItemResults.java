@@ -56,7 +56,12 @@ final class ItemResults {
         if (result instanceof ItemResult.Completed done) {
             complete(queued, done);
         } else if (result instanceof Unsynced conflict) {
-            if (queued.overwritesEqualVersion()) {
+            if (queued.mayBeSoftDeleted()) {
+                syncFailed(
+                        List.of(queued),
+                        "a document of index " + queued.operation().key().index()
+                                + " can't be read to check for a soft delete");
+            } else if (queued.overwritesEqualVersion()) {
                 // an equal version doesn't cause a conflict here, so the index has a newer one, from another record
                 complete(queued, conflict.completed());
             } else {

@@ -7,6 +7,8 @@ import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.sink.json.JsonObjects;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,8 @@ import java.util.Optional;
  *
  * <p>If the document is already marked as deleted, an update is replaced by the delete, and a delete is a duplicate.
  * That delete is still sent, because its success shows that the document is durable. The read privilege is optional, so
- * a document that the server doesn't return is overwritten.
+ * a document that the sink may not read is overwritten. After any other error, the update doesn't overwrite its
+ * version.
  */
 final class SoftDeleteGuard {
     private final ClusterClient server;
@@ -53,10 +56,13 @@ final class SoftDeleteGuard {
         if (response.isOutage()) {
             return Optional.of(response.node() + ": " + response);
         }
+        overwrites.forEach(queued -> queued.setMayBeSoftDeleted(false));
         if (response.json().get("docs") instanceof List<?> documents && documents.size() == overwrites.size()) {
             for (int i = 0; i < documents.size(); i++) {
-                if (isDeletedAt(overwrites.get(i).operation().version(), documents.get(i))) {
-                    repeatDelete(overwrites.get(i));
+                QueuedOperation queued = overwrites.get(i);
+                queued.setMayBeSoftDeleted(!queued.operation().deletes() && hasFailed(documents.get(i)));
+                if (isDeletedAtVersionOf(queued.operation(), documents.get(i))) {
+                    repeatDelete(queued);
                 }
             }
         }
@@ -72,11 +78,33 @@ final class SoftDeleteGuard {
         return lookup;
     }
 
-    private boolean isDeletedAt(long version, Object found) {
+    /** A read fails at once if its shard is unavailable, whereas the following write waits for the shard. */
+    private static boolean hasFailed(Object found) {
         return found instanceof Map<?, ?> document
-                && marker.orElseThrow().equals(document.get("_source"))
+                && document.get("error") instanceof Map<?, ?> error
+                && !"security_exception".equals(error.get("type"));
+    }
+
+    /** The index's pipeline may add fields to the marker. They can also be those of an update that has the marker. */
+    private boolean isDeletedAtVersionOf(BulkOperation operation, Object found) {
+        return found instanceof Map<?, ?> document
                 && document.get("_version") instanceof Number stored
-                && stored.longValue() == version;
+                && stored.longValue() == operation.version()
+                && document.get("_source") instanceof Map<?, ?> source
+                && hasMarker(source)
+                && (source.size() == 1 || !writesMarker(operation));
+    }
+
+    private boolean hasMarker(Map<?, ?> source) {
+        return source.entrySet().containsAll(marker.orElseThrow().entrySet());
+    }
+
+    private boolean writesMarker(BulkOperation operation) {
+        try {
+            return hasMarker(JsonObjects.lenientObject(operation.document().getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            return false; // The server would reject this update, so it hasn't written the document.
+        }
     }
 
     private void repeatDelete(QueuedOperation queued) {

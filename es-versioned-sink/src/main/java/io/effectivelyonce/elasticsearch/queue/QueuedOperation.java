@@ -16,6 +16,7 @@ public final class QueuedOperation {
     private int itemFailures;
     private boolean hasDeleteEntry;
     private boolean repeatsDelete;
+    private boolean mayBeSoftDeleted;
     private Optional<BulkOperation> stoppedBy = Optional.empty();
     private OptionalLong numbersFitAt = OptionalLong.empty();
 
@@ -72,6 +73,15 @@ public final class QueuedOperation {
         return hadConflict || probablyApplied;
     }
 
+    /** Records whether the latest read of the document has failed. If so, an equal version isn't overwritten. */
+    public void setMayBeSoftDeleted(boolean mayBeSoftDeleted) {
+        this.mayBeSoftDeleted = mayBeSoftDeleted;
+    }
+
+    public boolean mayBeSoftDeleted() {
+        return mayBeSoftDeleted;
+    }
+
     /** Records that the entry of this delete is stored. */
     public void setHasDeleteEntry() {
         hasDeleteEntry = true;
@@ -114,7 +124,7 @@ public final class QueuedOperation {
         if (stoppedBy.isPresent()) {
             return stoppedBy.get();
         }
-        return overwritesEqualVersion() ? operation().overEqualVersion() : operation();
+        return overwritesEqualVersion() && !mayBeSoftDeleted ? operation().overEqualVersion() : operation();
     }
 
     /** Counts a failure of a request that contained only this operation. Returns how many there have been. */

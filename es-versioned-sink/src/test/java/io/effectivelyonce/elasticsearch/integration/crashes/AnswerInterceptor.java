@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,6 +21,11 @@ public final class AnswerInterceptor implements AutoCloseable {
     private final AtomicBoolean found = new AtomicBoolean();
 
     public AnswerInterceptor(String server, String text, Runnable before) throws IOException {
+        this(server, text, before, OptionalInt.empty());
+    }
+
+    /** @param status replaces that response, as when a gateway has lost it */
+    public AnswerInterceptor(String server, String text, Runnable before, OptionalInt status) throws IOException {
         HttpForwarder forwarder = new HttpForwarder(server);
         http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
         http.createContext("/", exchange -> {
@@ -28,6 +34,10 @@ public final class AnswerInterceptor implements AutoCloseable {
                         forwarder.send(exchange, exchange.getRequestBody().readAllBytes());
                 if (new String(answer.body(), StandardCharsets.UTF_8).contains(text) && !found.getAndSet(true)) {
                     before.run();
+                    if (status.isPresent()) {
+                        HttpForwarder.answer(exchange, status.getAsInt(), new byte[0]);
+                        return;
+                    }
                 }
                 HttpForwarder.answer(exchange, answer);
             }

@@ -13,9 +13,12 @@ import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -176,6 +179,76 @@ class DeletedDocumentsIT {
         }
         assertThat(server.ask("GET", "/" + index + "/_source/p1?routing=p1", "").toString())
                 .isEqualTo("{\"deleted\":true}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hard, 502", "hard, 504", "soft, 502", "soft, 504"})
+    void keepsDeleteWhenUpdateOfItsVersionIsRetried(String deleteMode, int status) throws IOException {
+        Map<String, String> options = Map.of("delete.mode", deleteMode);
+        Runnable delete = () -> write(options, topic.tombstone("p1", 5L));
+
+        try (AnswerInterceptor gateway =
+                        new AnswerInterceptor(server.url(), "\"items\"", delete, OptionalInt.of(status));
+                SinkTaskHarness task = TestConfigs.start(gateway.url(), options)) {
+            task.write(topic.product("p1", 5));
+            assertThat(task.count(Outcome.STALE)).isOne();
+        }
+
+        assertThat(server.nameOf(index, "p1")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hard, 502", "hard, 504", "soft, 502", "soft, 504"})
+    void appliesDeleteThatWaitsForUpdateOfItsVersion(String deleteMode, int status) throws IOException {
+        CompletableFuture<Void> deleteIsQueued = new CompletableFuture<>();
+
+        try (AnswerInterceptor gateway =
+                        new AnswerInterceptor(server.url(), "\"items\"", deleteIsQueued::join, OptionalInt.of(status));
+                SinkTaskHarness task = TestConfigs.start(gateway.url(), Map.of("delete.mode", deleteMode))) {
+            task.put(topic.product("p1", 5));
+            Waiting.await().until(gateway::found);
+            task.put(topic.tombstone("p1", 5L));
+            deleteIsQueued.complete(null);
+            task.awaitOutcomes();
+        }
+
+        assertThat(server.nameOf(index, "p1")).isEmpty();
+    }
+
+    @Test
+    void keepsSoftDeleteThatCannotBeReadAtFirst() throws IOException {
+        Map<String, String> options = Map.of("delete.mode", "soft");
+        write(options, topic.tombstone("p1", 5L));
+        Runnable close = () -> server.ask("POST", "/" + index + "/_close", "");
+        Runnable open = () -> server.ask("POST", "/" + index + "/_open?wait_for_active_shards=1", "");
+
+        try (AnswerInterceptor gateway = new AnswerInterceptor(server.url(), "\"items\"", close, OptionalInt.of(504));
+                AnswerInterceptor afterRead = new AnswerInterceptor(gateway.url(), "\"docs\"", open);
+                SinkTaskHarness task = TestConfigs.start(afterRead.url(), options)) {
+            task.write(topic.product("p1", 5));
+            assertThat(server.nameOf(index, "p1")).isEmpty();
+            assertThat(task.count(Outcome.STALE)).isOne();
+        }
+    }
+
+    @Test
+    void recognisesSoftDeleteWithFieldOfPipeline() throws IOException {
+        // The test server has no ingest processors, so this is the result of a default pipeline that adds a field.
+        server.ask(
+                        "PUT",
+                        "/" + index + "/_doc/p1?version=5&version_type=external",
+                        "{\"deleted\":true,\"indexedAt\":\"2026-11-30\"}")
+                .required("result");
+        Map<String, String> options = Map.of("delete.mode", "soft");
+
+        try (AnswerInterceptor gateway =
+                        new AnswerInterceptor(server.url(), "\"items\"", () -> {}, OptionalInt.of(504));
+                SinkTaskHarness task = TestConfigs.start(gateway.url(), options)) {
+            task.write(topic.product("p1", 5), topic.product("p2", 5, Map.of("name", "kept", "deleted", true)));
+        }
+
+        assertThat(server.nameOf(index, "p1")).isEmpty();
+        assertThat(server.nameOf(index, "p2")).isEqualTo("kept");
     }
 
     @Test
