@@ -57,8 +57,8 @@ public final class DocumentAdapter {
         /**
          * The operation to send.
          *
-         * @throws RecordException if the operation has a {@link #fault}, or if a data stream would get the timestamp of
-         *     a dead letter queue
+         * @throws RecordException if the operation has a {@link #fault}, if a date field would misread its number, or
+         *     if a data stream would get the timestamp of a dead letter queue
          */
         public BulkOperation adapt(BulkOperation operation, SinkRecord record) {
             BulkOperation fitting = withFittingFields(operation);
@@ -116,7 +116,9 @@ public final class DocumentAdapter {
         }
 
         private Optional<UnaryOperator<Object>> rule(SchemaInIndex key) {
-            return rules.computeIfAbsent(key.index(), index -> new FieldRules(index, format.numericDates()))
+            return rules.computeIfAbsent(
+                            key.index(),
+                            index -> new FieldRules(index, format.numericDates(), () -> indices.hasPipeline(index)))
                     .of(key.schema(), indices.mapping(key.index()));
         }
     }

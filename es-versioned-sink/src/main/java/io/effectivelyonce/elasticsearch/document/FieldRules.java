@@ -1,16 +1,21 @@
 package io.effectivelyonce.elasticsearch.document;
 
 import io.effectivelyonce.core.PrintableText;
+import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.elasticsearch.index.MappedField;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.UnionStructs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -27,14 +32,21 @@ import org.slf4j.LoggerFactory;
 final class FieldRules {
     private static final Logger LOG = LoggerFactory.getLogger(FieldRules.class);
 
+    private static final Map<String, TimeUnit> EPOCH_UNITS = Map.of(
+            "epoch_second", TimeUnit.SECONDS,
+            "epoch_millis", TimeUnit.MILLISECONDS,
+            "epoch_micros", TimeUnit.MICROSECONDS);
+
     private final String index;
+    private final BooleanSupplier hasPipeline;
     /** Whether the sink is configured to write dates and times as numbers instead of text. */
     private final boolean numericDates;
     /** The logical type of the last time that was written as a number, by the path of the field. */
     private final Map<String, String> timeTypes = new ConcurrentHashMap<>();
 
-    FieldRules(String index, boolean numericDates) {
+    FieldRules(String index, boolean numericDates, BooleanSupplier hasPipeline) {
         this.index = index;
+        this.hasPipeline = hasPipeline;
         this.numericDates = numericDates;
     }
 
@@ -52,6 +64,11 @@ final class FieldRules {
                     .map(rule -> list -> elements((List<?>) list, schema.valueSchema(), rule));
         }
         if (LegacyFieldEncodings.takesTimeAsNumber(schema, field)) {
+            if (misreadsUnit(schema, field)) {
+                return Optional.of(value -> {
+                    throw wrongUnit(schema, field, path);
+                });
+            }
             warnOfUnit(schema, field, path);
             return numericDates ? Optional.empty() : LegacyFieldEncodings.of(schema, field);
         }
@@ -157,6 +174,23 @@ final class FieldRules {
 
     static SchemaAndValue withSchema(Schema schema, Object value) {
         return value instanceof SchemaAndValue changed ? changed : new SchemaAndValue(schema, value);
+    }
+
+    /** An ingest pipeline may convert the number, and {@code date.format=numeric} explicitly keeps its unit. */
+    private boolean misreadsUnit(Schema schema, MappedField field) {
+        TimeUnit unit = EPOCH_UNITS.get(field.format());
+        return unit != null && unit != TimeValues.unit(schema) && !numericDates && !hasPipeline.getAsBoolean();
+    }
+
+    private RecordException wrongUnit(Schema schema, MappedField field, String path) {
+        return new RecordException(
+                RecordException.Reaction.FAIL,
+                "field '" + PrintableText.of(path) + "' of index " + PrintableText.of(index) + " has the format "
+                        + field.format() + ", but the record's type " + schema.name() + " is a number of "
+                        + TimeValues.unit(schema).name().toLowerCase(Locale.ROOT)
+                        + ", so the server would index a wrong date. Move to a new index that maps the field as a"
+                        + " date without that format, or as long to keep the numbers: see"
+                        + " docs/guides/elasticsearch.md#move-to-a-new-index");
     }
 
     /**

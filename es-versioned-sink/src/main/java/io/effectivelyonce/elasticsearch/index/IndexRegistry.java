@@ -216,6 +216,11 @@ public final class IndexRegistry {
         return writeIndex(index).filter(IndexState.Concrete::syncsTranslogLater).isPresent();
     }
 
+    /** Whether documents for this index pass through an ingest pipeline. Known once it is ready. */
+    public boolean hasPipeline(String index) {
+        return writeIndex(index).filter(rules::hasPipeline).isPresent();
+    }
+
     public FirstRanges firstRanges() {
         return firstRanges;
     }

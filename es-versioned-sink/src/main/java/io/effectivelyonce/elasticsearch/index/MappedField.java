@@ -34,7 +34,12 @@ public record MappedField(Map<?, ?> definition) {
 
     /** Whether it is a date field whose format allows only numbers. */
     public boolean isEpochDate() {
-        return definition.get("format") instanceof String format && format.matches("epoch_\\w+");
+        return format().matches("epoch_\\w+");
+    }
+
+    /** The format of a date field; empty if it has the default format. */
+    public String format() {
+        return definition.get("format") instanceof String format ? format : "";
     }
 
     /** A field of this object. The server reads a dot in a name as a path. */

@@ -16,7 +16,7 @@ class FieldRulesTest {
                 SchemaBuilder.struct(), Map.of("a", ExtremeValues.inLists(ExtremeValues.decimal("1.5"), 999)));
         MappedField mapping = new MappedField(Map.of("properties", Map.of("a", Map.of("type", "text"))));
 
-        Object fitted = new FieldRules("orders", false)
+        Object fitted = new FieldRules("orders", false, () -> false)
                 .of(row.schema(), mapping)
                 .orElseThrow()
                 .apply(row.value());

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.integration.indices;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.elasticsearch.ElasticsearchInspector;
@@ -79,6 +80,34 @@ class FieldTypesIT {
         assertThat(source(0)).isEqualTo("""
                 {"doc":"{\\"a\\": 1}","price":{"scale":2,"value":"BDM="},"days":[20000],"at":1500,"bits":"BQ==","added":"2024-10-04"}""");
         assertThat(log).contains("Field 'at' of index " + index, MICROS.name());
+    }
+
+    @Test
+    void failsIfEpochFieldWouldMisreadUnit() {
+        create("{\"at\":{\"type\":\"date\",\"format\":\"epoch_millis\"}}");
+        Schema millis = SchemaBuilder.int64().name("io.debezium.time.Timestamp").build();
+        Schema optionalMicros =
+                SchemaBuilder.int64().name(MICROS.name()).optional().build();
+        write(Map.of(), row("at", millis, 1_700_000_000_000L), row("at", optionalMicros, null));
+
+        for (Struct row : List.of(row("at", MICROS, 1_700_000_000_000_000L), row("at", DATE, 20_000))) {
+            try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+                assertThatThrownBy(() -> task.write(record(row))).hasMessageContainingAll("'at'", "epoch_millis");
+            }
+        }
+
+        assertThat(server.count(index)).isEqualTo(2);
+    }
+
+    @Test
+    void leavesUnitOfEpochFieldToPipelineOrExplicitFormat() {
+        create("{\"at\":{\"type\":\"date\",\"format\":\"epoch_millis\"}}");
+        server.ask("PUT", "/_ingest/pipeline/" + index, "{\"processors\":[]}").required("acknowledged");
+
+        write(Map.of("pipeline", index), row("at", DATE, 20_000));
+        write(Map.of("date.format", "numeric"), row("at", DATE, 20_000));
+
+        assertThat(List.of(source(0), source(1))).containsOnly("{\"at\":20000}");
     }
 
     @Test
