@@ -2,6 +2,8 @@ package io.effectivelyonce.cli.preview;
 
 import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.decisions.DecisionTopic;
+import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
@@ -50,7 +52,7 @@ public record RecordPreview(Outcome outcome, List<ReportRow> effects, String why
 
     /**
      * Returns why the sink can't take the last records of its partitions, with one record for each reason. A record
-     * with a dead letter is left out, because the running version has rejected it too.
+     * with a dead letter or a decision, such as a skip, is left out, because the running version has rejected it too.
      */
     static List<String> problemsOfRecent(Sink sink) {
         List<Invalid> invalid = new ArrayList<>();
@@ -64,9 +66,13 @@ public record RecordPreview(Outcome outcome, List<ReportRow> effects, String why
             return List.of();
         }
         DeadLetterQueue queue = DeadLetterQueue.read(sink, /* wanted= */ original -> false);
+        Decisions decisions = DecisionTopic.read(sink);
         Map<String, RecordPosition> reasons = new LinkedHashMap<>();
         invalid.stream()
                 .filter(record -> queue.rejection(record.fingerprint()).isEmpty())
+                .filter(record -> decisions
+                        .about(Optional.of(record.fingerprint()), /* eventId= */ Optional.empty())
+                        .isEmpty())
                 .forEach(record -> reasons.putIfAbsent(record.why(), record.position()));
         return reasons.entrySet().stream()
                 .limit(SHOWN_REASONS)

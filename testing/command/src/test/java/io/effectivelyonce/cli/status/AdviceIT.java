@@ -68,6 +68,17 @@ class AdviceIT extends AbstractOffsetsIT {
     }
 
     @Test
+    void needsNoStepBeforeUpgradeForSkippedRecord() throws Exception {
+        jdbcSink();
+        send("ann", "{}");
+        deploy();
+        awaitFailure();
+        run("skip NAME --execute --record NAME:0:0").exits(0);
+
+        run("preview --upgrade NAME").exits(0).prints(name + ": ready");
+    }
+
+    @Test
     void keepsClaimsAndSkipsAbortedRecord() throws Exception {
         jdbcSink();
         useQueue();
