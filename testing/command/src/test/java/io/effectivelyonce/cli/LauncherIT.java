@@ -38,6 +38,18 @@ class LauncherIT extends AbstractCommandIT {
         assertThat(process.errorReader().lines()).anyMatch(line -> line.contains("[warning]"));
     }
 
+    @Test
+    void usesOptimisingCompilerForVerifyButNotForRedrive() throws Exception {
+        assertThat(flagsOf("verify")).contains("UseSerialGC").doesNotContain("TieredStopAtLevel");
+        assertThat(flagsOf("dead-letters redrive")).contains("TieredStopAtLevel=1");
+    }
+
+    private String flagsOf(String line) throws Exception {
+        ProcessBuilder command = stack.unpacked(line).redirectErrorStream(true);
+        command.environment().put("JAVA_OPTS", "-XX:+PrintCommandLineFlags --dry-run");
+        return new String(command.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_OPTS", "KAFKA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     void acceptsOtherGarbageCollector(String variable) throws Exception {
