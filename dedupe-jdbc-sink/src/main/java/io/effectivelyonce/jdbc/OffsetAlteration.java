@@ -38,7 +38,7 @@ final class OffsetAlteration {
      */
     static void alter(JdbcSinkConfig config, OffsetsConfig table, Map<TopicPartition, Long> offsets) {
         try (Connection connection =
-                ConnectionFactory.connect(config.connection().within(CONNECT_SECONDS))) {
+                ConnectionFactory.connectThroughPooler(config.connection().within(CONNECT_SECONDS))) {
             connection.setAutoCommit(false);
             Dialect dialect = Dialects.of(config);
             dialect.limitWaits(connection);
@@ -69,7 +69,7 @@ final class OffsetAlteration {
     /** Lets the sink start at an operator's offsets even if its tables are new. */
     static void prepareTables(JdbcSinkConfig config) {
         try (Connection connection =
-                ConnectionFactory.connect(config.connection().within(CONNECT_SECONDS))) {
+                ConnectionFactory.connectThroughPooler(config.connection().within(CONNECT_SECONDS))) {
             Dialect dialect = Dialects.of(config);
             Optional<ClaimsTable> claims = dialect.claimsTable();
             Optional<OffsetsTable> offsets = dialect.offsetsTable();

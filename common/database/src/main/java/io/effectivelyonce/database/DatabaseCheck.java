@@ -63,7 +63,7 @@ public final class DatabaseCheck {
     private Map<String, String> check(Steps steps) {
         // The driver waits a second longer than the server, so that the server's own error arrives.
         ConnectionConfig limited = config.within(Math.toIntExact(stepTimeout.toSeconds() + 1));
-        try (Connection connection = ConnectionFactory.connect(limited)) {
+        try (Connection connection = ConnectionFactory.connectThroughPooler(limited)) {
             connection.setAutoCommit(false);
             config.database().checkServer(connection, limited, this);
             steps.run(connection);

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.dialect;
 
 import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
@@ -53,12 +54,14 @@ public final class JdbcSessionSource implements SessionSource {
         Connection opened = null;
         WriteSession ready = null;
         try {
-            opened = ConnectionFactory.connect(dialect.forWriting(connectionConfig.current()));
+            ConnectionConfig settings = dialect.forWriting(connectionConfig.current());
+            opened = ConnectionFactory.connect(settings);
             // The connection is published at once, so that another thread can close it if a later step hangs.
             connection = opened;
             if (stopped) {
                 inBackground(Sql::abortQuietly);
             }
+            settings.database().adaptToPooler(opened, settings);
             if (!connectedBefore) {
                 refuseMissingRetention(opened);
                 lostTables.check(opened);

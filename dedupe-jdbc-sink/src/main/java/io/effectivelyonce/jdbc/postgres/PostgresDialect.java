@@ -21,7 +21,6 @@ import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableModeContext;
-import io.effectivelyonce.postgres.PoolerDetector;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -59,7 +58,6 @@ public final class PostgresDialect implements Dialect {
     @Override
     public WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
             throws SQLException, DatabaseException {
-        new PoolerDetector(others.current()).adapt(connection);
         Optional<HeldRows> heldRows = prepareSinkTables(connection, connectedBefore);
         return new PostgresSession(config, connection, others, connectedBefore, offsetsTable(), heldRows);
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.integration.connections;
 
+import static io.effectivelyonce.sink.testing.SinkRecords.PARTITION;
 import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
@@ -7,10 +8,12 @@ import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.Sampled;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -31,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +97,43 @@ class PoolerIT {
             tasks.forEach(SinkTaskHarness::close);
         }
         eachAppliedOnce(300);
+    }
+
+    /**
+     * The driver prepares a query on the server at its fifth use, which the checks of the sink's tables reach. A
+     * statement that stays there fails the next client that uses its name, as these three statements would.
+     */
+    @Test
+    void checksTablesWithoutPreparingStatements() throws SQLException {
+        try (Connection one = pooledConnection();
+                Connection two = pooledConnection();
+                Connection three = pooledConnection()) {
+            for (Connection client : List.of(one, two, three)) {
+                Sql.run(client, "BEGIN; PREPARE \"S_1\" AS SELECT 1");
+            }
+            for (Connection client : List.of(one, two, three)) {
+                Sql.run(client, "COMMIT");
+            }
+        }
+        postgres.run("CREATE TABLE orders (n int)");
+        JdbcSinkProperties setup = JdbcSinkProperties.rows(postgres)
+                .set("connection.url", pooler.url(postgres.name()))
+                .set("insert.mode", "insert");
+        FakeCluster cluster = new FakeCluster().withHistory().append(orders(2));
+        Executable runTask = () -> {
+            try (SinkTaskHarness task = setup.start(cluster, 0)) {
+                task.awaitOutcomes();
+            }
+        };
+        Map<TopicPartition, Long> offsets = Map.of(PARTITION, 1L, new TopicPartition("orders", 1), 1L);
+
+        assertAll(
+                runTask,
+                runTask,
+                () -> assertThat(setup.problems()).isEmpty(),
+                () -> new DedupeJdbcSinkConnector().alterOffsets(setup.config(), offsets));
+
+        assertThat(postgres.count("orders")).isEqualTo(2);
     }
 
     @ParameterizedTest
