@@ -88,6 +88,39 @@ public abstract class AbstractLostRowsIT extends SuitePart {
         assertWaitsForClaimsAfter("TRUNCATE processed_events", 11);
     }
 
+    /** Both tasks begin with an empty table and write at the same time, which must not look like a loss. */
+    @ParameterizedTest
+    @ValueSource(strings = {"2", "1"})
+    void waitsForEmptiedClaimsWithSeveralTasks(String writers) {
+        JdbcSinkProperties setup = server.counting().set("writers", writers).set("batch.size", "2");
+        cluster.append(payments(0, 10));
+        for (int n = 0; n < 10; n++) {
+            cluster.append(SinkRecords.at(SECOND, payment(n, id(n + 5), 1)));
+        }
+        start(setup);
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness second = SinkTaskHarness.start(
+                                clock::newTask, new FakeSinkTaskContext(setup.config(), cluster))
+                        .assign(SECOND)) {
+            task.poll();
+            second.awaitOutcomes();
+            task.awaitOutcomes();
+            assertThat(log.text()).doesNotContain("has been emptied");
+
+            db.run("CREATE TABLE kept_events AS SELECT * FROM processed_events");
+            db.run("TRUNCATE processed_events");
+            cluster.append(payment(10, id(14), 1), SinkRecords.at(SECOND, payment(10, id(0), 1)));
+            task.awaitWaiting();
+            second.awaitWaiting();
+            assertThat(log.text()).contains("processed_events has been emptied");
+
+            db.run("INSERT INTO processed_events SELECT * FROM kept_events");
+            second.awaitOutcomes();
+            task.awaitOutcomes();
+        }
+        assertThat(balance()).isEqualTo("15");
+    }
+
     private void assertWaitsForClaimsAfter(String loss) {
         assertWaitsForClaimsAfter(loss, 10);
     }
