@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.preview;
 
-import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.core.config.Risk;
 import java.util.Map;
@@ -14,7 +13,7 @@ final class MisdirectedDeletes {
     static final ChangedDefault CHANGE = new ChangedDefault(
             MisdirectedDeletes::affects,
             "a task fails at a Debezium delete from which it would read a column outside the record key, and at a"
-                    + " delete whose timestamp chooses its table or index. If the source logs whole deleted rows, add"
+                    + " delete whose timestamp chooses its table, index or URL. If the source logs whole deleted rows, add"
                     + " misdirected-deletes to accept.risks as soon as the last worker is upgraded",
             connector -> Map.of());
 
@@ -23,20 +22,22 @@ final class MisdirectedDeletes {
             Pattern.compile("handling\\.mode=\\s*rewrite|__deleted|value\\.before");
 
     private static final Pattern TIMESTAMP_IN_TARGET =
-            Pattern.compile("TimestampRouter|^index\\.name\\.format=.*\\$\\{timestamp");
+            Pattern.compile("TimestampRouter|^(index\\.name\\.format|http\\.api\\.url)=.*\\$\\{timestamp");
 
     private MisdirectedDeletes() {}
 
     private static boolean affects(Settings connector) {
-        ConnectorKind kind = connector.connector().kind();
-        if (kind != ConnectorKind.JDBC_SINK && kind != ConnectorKind.ELASTICSEARCH_SINK) {
+        if (connector.connector().kind().sink().isEmpty()) {
             return false;
         }
         Map<String, String> options = connector.comparable();
         return !Risk.MISDIRECTED_DELETES.isAcceptedIn(options)
                 && (has(options, DELETED_COLUMNS)
-                        || (has(options, TIMESTAMP_IN_TARGET)
-                                && connector.traits().deletes()));
+                        || (has(options, TIMESTAMP_IN_TARGET) && deletes(connector)));
+    }
+
+    private static boolean deletes(Settings connector) {
+        return connector.traits().deletes() || connector.is("behavior.on.null.values", "delete");
     }
 
     private static boolean has(Map<String, String> options, Pattern pattern) {

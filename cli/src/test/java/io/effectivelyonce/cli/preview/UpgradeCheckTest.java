@@ -133,6 +133,22 @@ class UpgradeCheckTest {
     }
 
     @Test
+    void reportsRequestThatMayAddressAnotherResource() {
+        Map<String, String> sink = new HashMap<>(Map.of(
+                "name", "parts",
+                "connector.class", "io.effectivelyonce.http.IdempotentHttpSinkConnector",
+                "behavior.on.null.values", "delete",
+                "http.api.url", "http://127.0.0.1/parts/${key}"));
+        assertThat(check(sink, MisdirectedDeletes.CHANGE).changed()).isEmpty();
+
+        for (String path : List.of("${value.before.number}", "${timestamp}/${key}")) {
+            sink.put("http.api.url", "http://127.0.0.1/parts/" + path);
+            assertThat(check(sink, MisdirectedDeletes.CHANGE).changed())
+                    .containsExactly(MisdirectedDeletes.CHANGE.description());
+        }
+    }
+
+    @Test
     void keepsBodyWithForeignPlaceholder() {
         Map<String, String> sink = new HashMap<>(Map.of(
                 "name", "hooks",
