@@ -10,9 +10,10 @@ import io.effectivelyonce.localstack.proxy.RecordingProxy;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HeldKeysIT extends AbstractWalletsIT {
     private static final int WALLETS = 1_000;
     private static final int BAD_WALLETS = 10;
+    private static final int FIRST_ROUNDS = 3;
 
     @BeforeEach
     void createSink() throws Exception {
@@ -50,27 +52,22 @@ class HeldKeysIT extends AbstractWalletsIT {
                         == 3);
         set("tasks.max=2");
         deploy();
-        AtomicBoolean goesOn = new AtomicBoolean(true);
-        AtomicInteger rounds = new AtomicInteger();
-        CompletableFuture<Void> producer = CompletableFuture.runAsync(() -> {
-            while (goesOn.get()) {
-                bookRound(rounds.incrementAndGet());
-            }
-        });
-        try {
-            await().atMost(LIMIT).until(() -> rounds.get() > 4);
-            awaitCount("NAME where number = 4", WALLETS - BAD_WALLETS);
+        for (int round = 1; round <= FIRST_ROUNDS; round++) {
+            bookRound(round, () -> false);
+        }
+        awaitCount("NAME where number = " + FIRST_ROUNDS, WALLETS - BAD_WALLETS);
+
+        try (ExecutorService operator = Executors.newSingleThreadExecutor()) {
             for (int i = 0; i < BAD_WALLETS; i++) {
-                String repair = i % 2 == 0 ? "redrive" + correction("w" + i, 2, 5) : "dismiss";
-                run("dead-letters " + repair + " NAME --key w" + i + " --execute")
-                        .exits(0);
+                String action = i % 2 == 0 ? "redrive" + correction("w" + i, 2, 5) : "dismiss";
+                String command = "dead-letters " + action + " NAME --key w" + i + " --execute";
+                Future<Run> repair = operator.submit(() -> run(command));
+                bookRound(FIRST_ROUNDS + 1 + i, () -> !repair.isDone());
+                repair.get().exits(0);
             }
-        } finally {
-            goesOn.set(false);
-            producer.get();
         }
 
-        awaitCount("NAME", WALLETS * rounds.get() - BAD_WALLETS / 2);
+        awaitCount("NAME", WALLETS * (FIRST_ROUNDS + BAD_WALLETS) - BAD_WALLETS / 2);
         assertThat(count(
                         "(select balance, sum(amount) over (partition by wallet order by number) as expected from NAME)"
                                 + " as line where balance <> expected"))
@@ -79,12 +76,16 @@ class HeldKeysIT extends AbstractWalletsIT {
         run("dead-letters list NAME").exits(0).prints("open: 0");
     }
 
-    /** Sends one event for each wallet. The producer waits only for the broker, after each few events. */
+    /**
+     * Sends one event for each wallet, beginning at another wallet in each round. While a repair runs, the producer
+     * waits for the broker after each event, which spreads the round over the repair's steps.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // The test counts the lines, so it notices a failed send.
-    private void bookRound(int number) {
-        for (int i = 0; i < WALLETS; i++) {
+    private void bookRound(int number, BooleanSupplier isRepairing) {
+        for (int sent = 0; sent < WALLETS; sent++) {
+            int i = (sent + number * WALLETS / BAD_WALLETS) % WALLETS;
             book("w" + i, number, number == 2 && i < BAD_WALLETS ? BAD : 1 + (number + i) % 9);
-            if (i % 4 == 0) {
+            if (isRepairing.getAsBoolean()) {
                 stack.producer.flush();
             }
         }
