@@ -51,7 +51,7 @@ public final class DeliveryTableValidator {
 
     private static Map<String, String> problems(DeliveryConfig sink, String application, Duration stepTimeout) {
         DeliveryTableConfig table = sink.deliveryTable().orElseThrow();
-        try (Connection connection = ConnectionFactory.connect(
+        try (Connection connection = ConnectionFactory.connectThroughPooler(
                 table.connection(application).within(Math.toIntExact(stepTimeout.toSeconds())))) {
             DeliveryTable rows = DeliveryTable.of(table);
             Optional<String> problem =

@@ -21,7 +21,7 @@ public final class LateStart {
     public static void prepare(DeliveryTableConfig config, String application) {
         DeliveryTable table = DeliveryTable.of(config);
         try (Connection connection =
-                ConnectionFactory.connect(config.connection(application).within(CONNECT_SECONDS))) {
+                ConnectionFactory.connectThroughPooler(config.connection(application).within(CONNECT_SECONDS))) {
             table.create(connection);
             if (!table.hasRows(connection)) {
                 connection.setAutoCommit(false);
