@@ -34,19 +34,24 @@ final class SampleOrders {
     }
 
     static void publish(Publisher publisher, int order) {
-        publish(publisher, order, "ann", 100);
+        publishUnderKeyOf(publisher, order, order);
+    }
+
+    /** In the topic of orders, the record has another order's key. */
+    static void publishUnderKeyOf(Publisher publisher, int order, int other) {
+        publish(publisher, order, other, "ann", 100);
     }
 
     /** The SMTP sink rejects the order's recipient, and the indices reject its amount. */
     static void publishUnusual(Publisher publisher, int order) {
-        publish(publisher, order, "no <address", LARGE);
+        publish(publisher, order, order, "no <address", LARGE);
     }
 
-    private static void publish(Publisher publisher, int order, String to, int cents) {
+    private static void publish(Publisher publisher, int order, int key, String to, int cents) {
         String event = EVENT.formatted(order, to, cents);
         String change = CHANGE.formatted(order, cents);
         publisher.publish(List.of(
-                record("outbox.event.order", "OrderPaid", order, event),
+                record("outbox.event.order", "OrderPaid", key, event),
                 record("outbox.event.email", "SendInvoice", order, event),
                 record("outbox.event.payment", "PaymentRequested", order, event),
                 record("outbox.event.product", "ProductChanged", order, event),

@@ -37,13 +37,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Upgrades every sample sink of the last release, with that release's files. The release leaves dead letters and
- * requests in doubt to today's version, which also replays what the release has written.
+ * Upgrades every sample sink of the last release, with that release's files and a role that can't alter tables. The
+ * release leaves dead letters, a blocked key and requests in doubt to today's version, which also replays what the
+ * release has written.
  */
 @Tag("slow")
 class UpgradedSamplesIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final MySqlVersion MYSQL = MySqlVersion.MYSQL_8_4;
+    private static final String GRANT_ROWS = """
+            grant select, insert, update, delete on all tables in schema public to sink;
+            grant usage on all sequences in schema public to sink""";
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
 
     /** It has no claims, so a replay would double its rows, and a re-drive needs --force. */
@@ -53,6 +57,9 @@ class UpgradedSamplesIT {
 
     /** It has no dead letter queue, and reads what catalog-join has written. */
     private static final String JOINED = "joined-catalog-index";
+
+    /** This order has the key of the rejected one, so it waits in the sinks that preserve key order. */
+    private static final int WAITING = 5;
 
     private static final List<String> INDICES = List.of("products", "orders");
 
@@ -121,31 +128,38 @@ class UpgradedSamplesIT {
         SampleOrders.publish(publisher, 1);
         awaitCaughtUp();
         leaveUnfinished(2, 3);
+        forbidAlteringTables();
 
         addLinesThatTheCliPrints();
         upgrade();
         SampleOrders.publish(publisher, 4);
         awaitCaughtUp();
         replay();
-        assertOneEffectOf(List.of(1, 3, 4));
+        assertOneEffectOf(List.of(1, 3, 4, WAITING), List.of(1, 3, 4));
         removeCauseOfRejections();
         redrive(2);
-        assertOneEffectOf(List.of(1, 2, 3, 4));
+        assertOneEffectOf(List.of(1, 2, 3, 4, WAITING), List.of(1, 2, 3, 4, WAITING));
         softly.assertThat(postgres.rows("select consumer from deliveries where status = 'unknown'"))
                 .containsExactly(SMTP);
         softly.assertAll();
     }
 
-    /** The samples keep their options, except for the service's address and names that would collide. */
+    /** The samples keep their options, except for their role, the service's address and names that would collide. */
     private void deploySamples() throws IOException, SQLException {
         postgres.run(samples.sql("business"), samples.text("joined/catalog.sql"));
         mysql.run(samples.text("mysql/business.sql"));
+        postgres.run("""
+                create role sink login password 'sink';
+                grant set on parameter session_replication_role to sink;
+                grant create on schema public to sink;""" + GRANT_ROWS);
+        mysql.run("create user sink identified by 'sink'", "grant all on business.* to sink");
         for (String index : INDICES) {
             search.request("PUT", "/" + index, "{\"mappings\": " + amountField(false) + "}");
         }
         for (String sample : sampleSinks()) {
             String name = sample.replace('/', '-');
             Map<String, String> config = samples.config(sample);
+            config.replaceAll((option, value) -> option.matches(".*connection\\.(user|password)") ? "sink" : value);
             config.replace("http.api.url", service.urlFor(name));
             if (name.equals(SMTP)) {
                 config.put("smtp.security", "none");
@@ -197,6 +211,8 @@ class UpgradedSamplesIT {
         before.forEach(
                 (sink, count) -> softly.assertThat(deadLetters(sink)).as(sink).isGreaterThan(count));
 
+        SampleOrders.publishUnderKeyOf(publisher, WAITING, rejected);
+        awaitCaughtUp();
         proxy.loseReplies(1);
         SampleOrders.publish(publisher, inDoubt);
         await().atMost(LIMIT)
@@ -205,6 +221,11 @@ class UpgradedSamplesIT {
                         .map(Request::sink)
                         .hasSameElementsAs(httpSinks()));
         awaitReadBy(SMTP);
+    }
+
+    private void forbidAlteringTables() throws SQLException {
+        postgres.run("reassign owned by sink to current_user; revoke create on schema public from sink;" + GRANT_ROWS);
+        mysql.run("revoke create, alter, drop, index on business.* from sink");
     }
 
     private void removeCauseOfRejections() throws IOException, SQLException {
@@ -283,12 +304,12 @@ class UpgradedSamplesIT {
         topic(sinks.get(sink).get("topics").split(",", -1)[0]).awaitReadBy(sink);
     }
 
-    private void assertOneEffectOf(List<Integer> orders) throws IOException, SQLException {
+    private void assertOneEffectOf(List<Integer> orders, List<Integer> booked) throws IOException, SQLException {
         for (Database database : List.of(postgres, mysql)) {
-            assertRows(database, "select order_id from invoices", orders);
-            assertRows(database, "select order_id from ledger", orders);
-            assertRows(database, "select aggregateid from email_outbox", orders);
-            assertRows(database, "select sku from inventory where reserved = 1 and movements = 1", orders);
+            assertRows(database, "select order_id from invoices", booked);
+            assertRows(database, "select order_id from ledger", booked);
+            assertRows(database, "select aggregateid from email_outbox", booked);
+            assertRows(database, "select sku from inventory where reserved = 1 and movements = 1", booked);
             assertRows(database, "select id from orders", orders);
         }
         assertRows(postgres, "select aggregateid from catalog_outbox", orders);
