@@ -53,8 +53,8 @@
     <module>bundle</module>
     <module>cli</module>
     <!-- the slowest module begins first -->
-    <module>testing/end-to-end</module>
     <module>testing/command</module>
+    <module>testing/end-to-end</module>
     <module>testing/compatibility</module>
     <module>testing/local-stack/tests</module>
     <module>testing/benchmarks</module>

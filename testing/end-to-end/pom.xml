@@ -288,6 +288,28 @@
   </build>
 
   <profiles>
+    <!--
+      Makes this module wait for the CLI's tests. Together their servers take about twice the processor time, and Linux
+      schedules each server's session as it does the whole build's, so the tests themselves starve.
+    -->
+    <profile>
+      <id>system-tests</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.effectivelyonce</groupId>
+          <artifactId>command-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- The registry has 100 MB, and only a slow test needs it. Those run when tests are named, as by bin/compatibility. -->
     <profile>
       <id>named-tests</id>
