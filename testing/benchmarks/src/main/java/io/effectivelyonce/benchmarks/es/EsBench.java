@@ -165,7 +165,7 @@ public final class EsBench implements Callable<Integer> {
         config.put("tasks.max", "1");
         config.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
         config.put("header.converter", "org.apache.kafka.connect.storage.StringConverter");
-        config.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
+        config.put("value.converter", "io.effectivelyonce.sink.json.ExactJsonConverter");
         config.put("value.converter.schemas.enable", "false");
         config.put("index.name.format", BenchmarkEnvironment.INDEX);
         config.put("version.from", "header.version");
