@@ -140,7 +140,15 @@ public final class SourceBench implements Callable<Integer> {
                 name,
                 tables,
                 sample(name.equals("debezium") ? "source-outbox.json" : "polling/source-outbox.json"),
-                name.endsWith("_status") ? STATUS_OPTIONS : Map.of());
+                optionsOf(name));
+    }
+
+    /** The source accepts the serial IDs of {@link #HISTORY} only if their column is configured explicitly. */
+    private static Map<String, String> optionsOf(String name) {
+        if (name.startsWith("marked_")) {
+            return Map.of("transforms.outbox.table.field.event.id", "id");
+        }
+        return name.endsWith("_status") ? STATUS_OPTIONS : Map.of();
     }
 
     private Path sample(String file) {
