@@ -32,8 +32,7 @@ final class MisdirectedDeletes {
         }
         Map<String, String> options = connector.comparable();
         return !Risk.MISDIRECTED_DELETES.isAcceptedIn(options)
-                && (has(options, DELETED_COLUMNS)
-                        || (has(options, TIMESTAMP_IN_TARGET) && deletes(connector)));
+                && (has(options, DELETED_COLUMNS) || (has(options, TIMESTAMP_IN_TARGET) && deletes(connector)));
     }
 
     private static boolean deletes(Settings connector) {

@@ -20,8 +20,8 @@ public final class LateStart {
     /** Creates the table if that is allowed, and inserts a row, because a task treats an empty table as lost state. */
     public static void prepare(DeliveryTableConfig config, String application) {
         DeliveryTable table = DeliveryTable.of(config);
-        try (Connection connection =
-                ConnectionFactory.connectThroughPooler(config.connection(application).within(CONNECT_SECONDS))) {
+        try (Connection connection = ConnectionFactory.connectThroughPooler(
+                config.connection(application).within(CONNECT_SECONDS))) {
             table.create(connection);
             if (!table.hasRows(connection)) {
                 connection.setAutoCommit(false);
