@@ -173,7 +173,9 @@ final class Scenarios {
     private static void switchOver(Trial trial) {
         trial.config.putAll(Map.of("dedupe.mode", "none", "offsets.mode", "none", "preserve.key.order", "false"));
         deliver(trial);
-        trial.sink.restartWith(Map.of("dedupe.mode", "table", "offsets.mode", trial.isControl ? "none" : "table"));
+        String offsets = trial.isControl ? "none" : "table";
+        // Without dedupe.table.create, the task would treat the empty dedupe table as lost state.
+        trial.sink.restartWith(Map.of("dedupe.mode", "table", "offsets.mode", offsets, "dedupe.table.create", "true"));
         trial.publish(EVENTS);
         trial.sink.awaitEnd();
         replay(trial);
