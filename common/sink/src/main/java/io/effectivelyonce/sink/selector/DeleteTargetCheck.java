@@ -189,7 +189,8 @@ public final class DeleteTargetCheck {
         if (original.startsWith("__") || addedFields.contains(original)) {
             return true;
         }
-        List<String> keyFields = Selector.fieldNames(delete.key());
+        List<String> keyFields =
+                delete.key() instanceof String text ? UnparsedJson.fieldNames(text) : Selector.fieldNames(delete.key());
         return !keyIsFromValue
                 && (keyFields.contains(field)
                         || keyFields.contains(original)

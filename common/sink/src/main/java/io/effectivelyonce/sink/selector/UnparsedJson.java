@@ -1,16 +1,42 @@
 package io.effectivelyonce.sink.selector;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Provides a hint for JSON that has reached the sink unparsed, as a string or bytes, so that a selector finds no fields
- * in it.
+ * Describes JSON that has reached the sink unparsed, as a string or bytes, so that a selector finds no fields in it.
  */
 final class UnparsedJson {
     private static final String CONVERTER = ".converter=io.effectivelyonce.sink.json.ExactJsonConverter";
     private static final String OPTION = "expand.json.fields";
+    private static final JsonFactory JSON = new JsonFactory();
 
     private UnparsedJson() {}
+
+    /** Returns the field names of a JSON object, or of its payload if it has a schema. Other text has none. */
+    static List<String> fieldNames(String text) {
+        try (JsonParser json = JSON.createParser(text)) {
+            return json.nextToken() == JsonToken.START_OBJECT ? fieldNames(json) : List.of();
+        } catch (IOException notJson) {
+            return List.of();
+        }
+    }
+
+    private static List<String> fieldNames(JsonParser json) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            names.add(name);
+            if (json.nextToken() == JsonToken.START_OBJECT && names.equals(List.of("schema", "payload"))) {
+                return fieldNames(json);
+            }
+            json.skipChildren();
+        }
+        return names;
+    }
 
     /** Returns whether the value is text that begins and ends as a JSON object or array does. */
     static boolean is(Object value) {

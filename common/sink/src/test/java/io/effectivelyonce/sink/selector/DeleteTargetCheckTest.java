@@ -54,6 +54,22 @@ class DeleteTargetCheckTest {
         assertThat(fails(Map.of(), record().value(value), selector)).isEqualTo(fails);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"id":1}                                               | id   | false
+            {"id":1}                                               | name | true
+            {"id":{"name":1},"shop":2}                             | shop | false
+            {"id":{"name":1},"shop":2}                             | name | true
+            {"schema":{"name":"parts.Key"},"payload":{"id":1}}     | id   | false
+            {"schema":{"name":"parts.Key"},"payload":{"id":1}}     | name | true
+            id                                                     | id   | true
+            """)
+    void readsColumnsOfUnparsedJsonKey(String key, String column, boolean fails) {
+        SinkRecord delete = SinkRecords.topic("parts").key(key).value(Map.of(column, 0, "__deleted", "true"));
+
+        assertThat(fails(Map.of(), delete, "value." + column)).isEqualTo(fails);
+    }
+
     @Test
     void allowsHeaderThatIsCopiedFromTheEnvelope() {
         Map<String, String> props =
