@@ -19,7 +19,7 @@ final class MisdirectedDeletes {
 
     /** Matches an option, as name=value, that shows that a sink receives the columns of Debezium's deletes. */
     private static final Pattern DELETED_COLUMNS =
-            Pattern.compile("handling\\.mode=\\s*rewrite|__deleted|value\\.before");
+            Pattern.compile("handling\\.mode=\\s*rewrite|__deleted|value\\.before|\\$\\{\\s*before\\b");
 
     private static final Pattern TIMESTAMP_IN_TARGET =
             Pattern.compile("TimestampRouter|^(index\\.name\\.format|http\\.api\\.url)=.*\\$\\{timestamp");

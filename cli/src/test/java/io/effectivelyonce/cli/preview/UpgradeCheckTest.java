@@ -141,7 +141,7 @@ class UpgradeCheckTest {
                 "http.api.url", "http://127.0.0.1/parts/${key}"));
         assertThat(check(sink, MisdirectedDeletes.CHANGE).changed()).isEmpty();
 
-        for (String path : List.of("${value.before.number}", "${timestamp}/${key}")) {
+        for (String path : List.of("${value.before.number}", "${before.number}", "${timestamp}/${key}")) {
             sink.put("http.api.url", "http://127.0.0.1/parts/" + path);
             assertThat(check(sink, MisdirectedDeletes.CHANGE).changed())
                     .containsExactly(MisdirectedDeletes.CHANGE.description());
