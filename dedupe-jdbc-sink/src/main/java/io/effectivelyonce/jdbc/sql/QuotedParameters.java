@@ -47,7 +47,12 @@ public final class QuotedParameters {
         int at = 0;
         while (at < part.size()) {
             if (part.has(at, "(")) {
-                collect(part.part(at + 1, part.after(at) - 1), part.has(at - 1, "CONCAT"), literals);
+                Expression content = part.part(at + 1, part.after(at) - 1);
+                if (part.has(at - 1, "REPLACE", "REGEXP_REPLACE")) {
+                    collectFromReplace(content.split(","), literals);
+                } else {
+                    collect(content, part.has(at - 1, "CONCAT"), literals);
+                }
                 at = part.after(at);
                 continue;
             }
@@ -59,12 +64,26 @@ public final class QuotedParameters {
         }
     }
 
+    /** The second argument is the text to search for, which may well be a placeholder of a stored template. */
+    private static void collectFromReplace(List<Expression> arguments, List<String> literals) {
+        for (int i = 0; i < arguments.size(); i++) {
+            if (i != 1) {
+                collect(arguments.get(i), /* inConcat= */ false, literals);
+            }
+        }
+    }
+
     /** Returns whether a literal is appended to a value, as in {@code :id || ':reply'}, so that its colon separates. */
     private static boolean isSuffix(Expression part, int at, boolean inConcat) {
         int previous = inConcat && part.has(at - 1, ",") ? at - 2 : part.has(at - 1, "|") ? at - 3 : -1;
         return previous >= 0
-                && !isString(part.tokens().get(previous))
+                && (!isString(part.tokens().get(previous)) || isJsonPath(part, previous))
                 && part.tokens().get(at).source().startsWith(":", 1);
+    }
+
+    /** Returns whether a literal follows {@code ->>}, and so ends a value that is read from JSON. */
+    private static boolean isJsonPath(Expression part, int at) {
+        return part.has(at - 1, ">") && part.has(at - 2, ">");
     }
 
     /** Double quotes enclose a string on MySQL, and no real name on PostgreSQL looks like a parameter. */

@@ -27,6 +27,11 @@ public final class UncountedWrites {
         Map<String, Expression> queries = withQueries(statement.part(0, verb));
         Set<String> counted = new HashSet<>();
         addCounted(statement.from(verb), queries, counted);
+        queries.forEach((name, query) -> {
+            if (alwaysInserts(query)) {
+                counted.add(name);
+            }
+        });
         return queries.keySet().stream()
                 .filter(name -> !counted.contains(name) && canMiss(queries.get(name), counted))
                 .findFirst();
@@ -52,6 +57,11 @@ public final class UncountedWrites {
                 addCounted(queries.get(name), queries, counted);
             }
         }
+    }
+
+    /** Such a query has its rows unless the statement fails, so it is as good as counted. */
+    private static boolean alwaysInserts(Expression query) {
+        return query.has(0, "INSERT") && query.contains("VALUES") && !query.contains("SELECT", "CONFLICT");
     }
 
     /** An INSERT can't miss a row if it selects only from functions, such as unnest, and from counted queries. */
@@ -105,6 +115,7 @@ public final class UncountedWrites {
                 .split(at -> clause.has(at, ",", "USING")
                         || (clause.has(at, "JOIN") && !clause.has(at - 1, "LEFT", "OUTER")))
                 .stream()
+                .map(item -> item.from(item.has(0, "LATERAL") && !item.has(1, "(") ? 1 : 0))
                 .filter(item -> !item.isEmpty())
                 .toList();
     }

@@ -531,6 +531,9 @@ class ConfigValidatorTest {
                                  # select 'a:b', '1'::int, to_char(:at, 'HH:MI'), ':', ':heart:', '[[:alpha:]]', '(?:a)'
                                  # select '{"a":true, "b" :null }'
                                  # select :id::text || ':reply', concat(:id::text, ':lock')
+                                 # select :payload::jsonb ->> 'id' || ':reply', concat(doc->>'$.id', ':lock')
+                                 # select replace(replace(:key, ':retry', ''), ':name', :name)
+            :name                # select replace(body, 'NAME', ':name')
                                  # select concat(':', 'orderId')
                                  # select 1 -- ':orderId'
             """)
@@ -566,6 +569,9 @@ class ConfigValidatorTest {
               | WITH_U, p (id) as materialized (insert into payments select id from u returning id) table p
               | WITH_U, p as (insert into payments select id from u) insert into log select id from u
               | with p as (insert into lines select * from unnest(:lines::int[])) update t set a = 1 where id = :id
+              | WITH_U, p as (insert into lines select id, n from u cross join lateral unnest(:n::int[]) n) table u
+              | with o as (insert into t values (1) returning id), p as (insert into lines select id from o) select 1
+            p | with o as (insert into t values (1) on conflict do nothing returning id), p as (insert into v select id from o) select 1
               | with p as (insert into payments values (:id)), d as (delete from t) update t set a = 1 where id = :id
             """)
     void rejectsRowCountThatIgnoresWithQuery(String uncounted, String sql) {

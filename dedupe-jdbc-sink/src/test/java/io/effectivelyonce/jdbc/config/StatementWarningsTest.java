@@ -85,6 +85,7 @@ class StatementWarningsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             postgresql | 'Dear {{name}}'
             postgresql | '{{admin}}'::text[]
+            postgresql | replace(replace(body, '{{name}}', :name), '${total}', :total)
             postgresql | jsonb_path_query_first(a, '$.b ? (@ > $value.min)', :limits)
             postgresql | @balance
             mysql      | @@session.time_zone
