@@ -8,7 +8,6 @@ import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.config.ConnectionOptions;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
-import io.effectivelyonce.elasticsearch.config.IndexNames;
 import io.effectivelyonce.elasticsearch.index.IndexValidator;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import java.net.URLEncoder;
@@ -138,9 +137,8 @@ final class ClusterValidator {
 
     /** The indices that are known before there is a record. */
     private List<String> indices(List<String> topics) {
-        IndexNames format = config.index();
         return topics.stream()
-                .flatMap(topic -> format.forTopic(topic).stream())
+                .flatMap(topic -> config.fixedIndexOf(topic).stream())
                 .distinct()
                 .toList();
     }

@@ -94,6 +94,12 @@ class ClusterValidatorIT {
 
         assertThat(problems(name + "-events").get("index.name.format")).contains("creates data streams only");
         assertThat(problems(name + "-plain")).isEmpty();
+        Map<String, String> routed = Map.of(
+                "transforms", "route",
+                "transforms.route.type", "org.apache.kafka.connect.transforms.RegexRouter",
+                "transforms.route.regex", "(.*)-events",
+                "transforms.route.replacement", "$1-plain");
+        assertThat(Validation.problems(server.url(), name + "-events", routed)).isEmpty();
     }
 
     /**
