@@ -188,8 +188,8 @@ final class FieldRules {
                 "field '" + PrintableText.of(path) + "' of index " + PrintableText.of(index) + " has the format "
                         + field.format() + ", but the record's type " + schema.name() + " is a number of "
                         + TimeValues.unit(schema).name().toLowerCase(Locale.ROOT)
-                        + ", so the server would index a wrong date. Move to a new index that maps the field as a"
-                        + " date without that format, or as long to keep the numbers: see"
+                        + ", so the server would index a wrong date. Replay the topic into an empty index that maps"
+                        + " the field as a date without that format, or as long to keep the numbers: see"
                         + " docs/guides/elasticsearch.md#move-to-a-new-index");
     }
 
