@@ -100,7 +100,7 @@ abstract class AbstractSourceDiagnosticsIT extends SourceFixture {
             published.column     | type     | must be a boolean or a timestamp
             published.column     | ''       | published.retention.ms=0
             published.colum      | x        | did you mean
-            connection.password  | wrong    | refused
+            connection.password  | wrong    | rejected the credentials
             connection.sslmod    | require  | no such
             errors.tolerance     | all      | quarantine
             transaction.boundary | interval | poll

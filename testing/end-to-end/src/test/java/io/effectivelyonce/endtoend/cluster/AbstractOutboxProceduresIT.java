@@ -352,7 +352,7 @@ abstract class AbstractOutboxProceduresIT {
 
     /** Follows the steps that remove rows, with the id of the oldest row since this time. */
     private void removeRowsBefore(Instant time) throws IOException, SQLException {
-        assertThat(PageConfig.text(REMOVAL)).contains("Keep every row that was written since well before");
+        assertThat(PageConfig.text(REMOVAL)).contains("Keep every row since the cutoff");
         String oldestKept = outbox.database
                 .rows("select id from outbox where created_at >= '" + time + "' order by id")
                 .get(0);
