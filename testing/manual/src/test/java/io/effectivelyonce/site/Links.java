@@ -116,7 +116,11 @@ final class Links {
                     ? ""
                     : "is not an https address";
         }
-        return problem(page.target(to), to);
+        Path target = page.target(to);
+        Path docs = root.resolve("docs");
+        return page.file().startsWith(docs) && target.startsWith(docs) && Files.isDirectory(target)
+                ? "points to a directory, for which the site has no page"
+                : problem(target, to);
     }
 
     private String problem(Path target, LinkTarget to) throws IOException {

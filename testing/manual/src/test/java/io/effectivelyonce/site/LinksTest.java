@@ -69,6 +69,16 @@ class LinksTest {
     }
 
     @Test
+    void findsLinkToDirectoryOfSite() throws IOException {
+        page("docs/README.md", "# Home\n[results](figures) [samples](../samples)");
+        page("docs/figures/a.json", "{}");
+        page("samples/a.json", "{}");
+
+        assertThat(Links.problems(checkout))
+                .containsExactly("docs/README.md: figures points to a directory, for which the site has no page");
+    }
+
+    @Test
     void aLinkToAMissingHeadingIsFound() throws IOException {
         page("docs/README.md", "# Home\n[there](a.md#what-is-it) [not there](a.md#what-was-it) [here](#home)");
         page("docs/a.md", "# A\n## What is `it`?");
