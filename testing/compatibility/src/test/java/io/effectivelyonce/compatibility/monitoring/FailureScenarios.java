@@ -184,7 +184,8 @@ final class FailureScenarios {
         List<String> events =
                 Stream.generate(UUID::randomUUID).limit(30).map(UUID::toString).toList();
         flow.send(name("troubled"), "nameless", "{}", Map.of("eventType", "OrderPaid"));
-        flow.send(name("troubled"), "unreadable", "no JSON", Map.of());
+        // Only a sink without preserve.key.order leaves an unreadable record to Connect, which counts it as skipped.
+        flow.send(name("frozen"), "unreadable", "no JSON", Map.of());
         flow.sendOrders(name("troubled"), events, 6);
         for (long version = 1; version <= 50; version++) {
             flow.sendProduct(name("frozen"), "lamp", version);

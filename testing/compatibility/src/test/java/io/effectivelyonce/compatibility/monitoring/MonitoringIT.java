@@ -157,6 +157,7 @@ class MonitoringIT {
             expected.add(new Raised("KeyHeldTooLong", each.name("troubled")));
             expected.add(new Raised("DuplicatesJump", each.name("troubled")));
             expected.add(new Raised("UnknownRequests", each.name("doubtful")));
+            expected.add(new Raised("DeadLetters", each.name("frozen")));
             expected.add(new Raised("NearlyEverythingStale", each.name("frozen")));
             expected.add(new Raised("ConflictingVersions", each.name("frozen")));
             expected.add(new Raised("ClaimsShorterThanReplay", each.name("forgetful")));
