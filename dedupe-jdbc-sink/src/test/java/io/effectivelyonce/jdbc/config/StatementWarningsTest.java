@@ -71,6 +71,8 @@ class StatementWarningsTest {
             postgresql | 'Order ${value.no}'         | :value.no
             mysql      | #{note,jdbcType=VARCHAR}\\n 1 | :value.note
             mysql      | @no                         | :value.no
+            postgresql | replace(a, 'x', '{{no}}')   | :value.no
+            postgresql | concat(replace(a, 'x', ''), '{{no}}') | :value.no
             """)
     void refusesUnfilledPlaceholderUnlessAccepted(String scheme, String value, String right) {
         Map<String, String> options = updateTo(value);

@@ -72,8 +72,8 @@ public enum ForeignPlaceholders {
     /** Matches the end of a string of SQL, unless a cast makes it an array. */
     private static final Pattern END_OF_STRING = Pattern.compile("'(?!'|::\\w+\\[)");
 
-    /** Matches the name of a function that can fill a stored template. */
-    private static final Pattern REPLACE = Pattern.compile("(?i)replace\\s*\\(");
+    /** Matches a call of replace or regexp_replace up to its second argument. */
+    private static final Pattern REPLACE = Pattern.compile("(?i)replace\\s*\\([^(),]*,\\s*$");
 
     private final String syntax;
     private final Pattern forms;
@@ -108,8 +108,8 @@ public enum ForeignPlaceholders {
     }
 
     /**
-     * A placeholder is meant for the sink if it contains one of our selectors, or if it is a whole string of SQL that
-     * calls no replace function. JSON paths, which begin with a dollar sign, have their own use for such names.
+     * A placeholder is meant for the sink if it contains one of our selectors, or if it is a whole string of SQL other
+     * than the search text of replace. JSON paths, which begin with a dollar sign, have their own use for such names.
      */
     private boolean isMeantForSink(MatchResult found, String text) {
         boolean hasSelector = FIELD_SELECTOR.matcher(nameOf(found)).matches();
@@ -119,7 +119,18 @@ public enum ForeignPlaceholders {
         boolean isWholeString = text.startsWith("'", found.start() - 1)
                 && END_OF_STRING.matcher(text.substring(found.end())).lookingAt();
         return found.group().endsWith("}")
-                && (hasSelector || (isWholeString && !REPLACE.matcher(text).find()));
+                && (hasSelector || (isWholeString && !isSearchText(text, found.start() - 1)));
+    }
+
+    /** Returns whether the string at this position is the search text of replace, which fills a stored template. */
+    private static boolean isSearchText(String sql, int start) {
+        String before = sql.substring(0, start).replaceAll("'[^']*'", "");
+        String longer;
+        do {
+            longer = before;
+            before = longer.replaceAll("\\([^()]*\\)", "");
+        } while (!before.equals(longer));
+        return REPLACE.matcher(before).find();
     }
 
     /** Returns a warning that quotes the first foreign placeholder in an option's text, and shows its right form. */
